@@ -95,6 +95,7 @@ add_library(daybook_formats STATIC
   import/planning/columnsummary.cpp import/planning/columnsummary.h
   import/planning/destinationplanner.cpp import/planning/destinationplanner.h
   import/planning/fieldmapper.cpp import/planning/fieldmapper.h
+  import/planning/fieldunits.cpp import/planning/fieldunits.h
   import/planning/importcontext.h
   import/planning/importplan.cpp import/planning/importplan.h
   import/planning/notation.cpp import/planning/notation.h

@@ -331,7 +331,7 @@ void TestImporter::importsLabel_data()
     const QByteArray json = '[' + jsonEntryStart();
     row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
     row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
-    row("unnamed column", "2026-04-03,1,a,b,c\n", "b · c", "");
+    row("unnamed column", "2026-04-03,1,a,b,c\n", "a · b · c", "");
     row("long text becomes the note", "Date,Amount,Label\n2026-04-03,1," + longText, longText.constData(),
         "");
     row("nested JSON member", json + R"("fields":{"label":"a"}}])", "", "a");
@@ -739,9 +739,12 @@ void TestImporter::partThenWholeEqualsWhole()
     };
     QVERIFY(storedFields(paths()).isEmpty());
     ImportReport whole = run("whole", sample);
-    while (whole.question) { // Each sample needs at most the currency for its symbol.
-        QVERIFY2(whole.question->topic == ImportQuestion::Topic::Unit, qPrintable(whole.question->text));
-        unwrap(request.options.set(u"unit"_s, whole.question->answers.constFirst().value));
+    while (whole.question) { // Each sample needs at most the currency for its symbol, or its column of fees.
+        const ImportQuestion &question = *whole.question;
+        QVERIFY2(question.topic == ImportQuestion::Topic::Unit ||
+                     question.topic == ImportQuestion::Topic::Balance,
+                 qPrintable(question.text));
+        unwrap(request.options.set(question.answers.first().option, question.answers.first().value));
         whole = run("whole", sample);
     }
     QVERIFY(whole.added > 0);

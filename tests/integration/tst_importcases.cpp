@@ -69,7 +69,7 @@ private Q_SLOTS:
             A: tracker list => ^(?!.*Volume)
             B: tracker add Car --template car
             B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept => Add --unit '6=US gal'
-            B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept --unit "6=US gal" => 288 mi used Fuel .* 19.80 US gal in total Cost: no values)x");
+            B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept --unit "6=US gal" => 288 mi used Fuel .* 19.80 US gal in total Cost .*63.74 spent)x");
         row("a table of habits fills existing and new trackers", R"x(
             B: tracker add Stretch --template habit
             B: tracker add Sugar --template habit
@@ -114,6 +114,16 @@ private Q_SLOTS:
         row("a correction changes one column", R"x(
             file 1.csv: 02/14/2026,Bookshop,17.40,,2482.60|02/15/2026,Pharmacy,8.15,,2474.45|02/16/2026,Garden center,52.00,,2422.45
             B: import FOLDER/1.csv --role 3=debit --accept => added: 3, changed: 0, duplicates: 0, invalid: 0.*77.55 spent, \$0.00 received)x");
+        row("a fee in its own column", R"x(
+            file 1.csv: Date,Text,Amount,Fee,Balance|2026-02-13,Top-up,500.00,0.00,500.00|2026-02-15,Transfer,-200.00,1.50,298.50|2026-02-16,Paper,-8.50,,290.00
+            file 2.csv: Date,Text,Amount,Fee,Balance|2026-02-16,Paper,-8.50,,290.00|2026-02-17,Transfer,-50.00,2.00,238.00
+            A: import SAMPLES/bank-fee-column.csv --accept => Add --role 4=credit,5=debit
+            A: import SAMPLES/bank-fee-column.csv --accept --role 4=credit,5=debit => added: 4,.*invalid: 0.*330,00 . spent, 500,00 . received
+            B: tracker add Home --template money
+            B: import FOLDER/1.csv --tracker Home --accept => Add --role 3=credit,4=debit
+            B: import FOLDER/1.csv --tracker Home --accept --role 3=credit,4=debit --set received=income => added: 3,
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
+            B: stats Home --json => "spending": 262,)x");
         row("a column that gets numbers is a question", R"x(
             file 1.csv: Date,Text,Amount,Fee|2026-02-13,Grocer,-26.80,
             file 2.csv: Date,Text,Amount,Fee|2026-02-14,Transfer,-200,-1.50

@@ -2,6 +2,7 @@
 
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/table.h"
+#include "models/import/profile/runningbalance.h"
 
 #include <QRegularExpression>
 
@@ -247,6 +248,30 @@ QList<ColumnSummary> summarizeColumns(const Table &table)
     }
 
     return summaries;
+}
+
+bool namesTrackers(const QList<ColumnSummary> &columns)
+{
+    return std::ranges::any_of(columns,
+                               [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
+}
+
+QList<int> balanceSigns(const Table &table, const QList<ColumnSummary> &columns, int amount, int balance)
+{
+    constexpr qsizetype maxRows = 200;
+    NumberFormats formats = columns[amount].numberFormats;
+    formats.merge(columns[balance].numberFormats);
+    const QChar point = allDecimalPoints[formats.best().value_or(0)];
+    QList<BalanceRow> rows;
+    for (qsizetype i = 0; i < std::min(table.rowCount(), maxRows); ++i) {
+        const CsvRow row = table.row(i);
+        const auto number = [&](int column) {
+            const auto quantity = parseQuantity(row.cell(column), point);
+            return quantity ? std::optional(quantity->value) : std::nullopt;
+        };
+        rows.append({number(amount), number(balance)});
+    }
+    return signsFromBalance(rows);
 }
 
 std::optional<DateOrder> detectDateOrder(const ColumnSummary &column, QDate today)

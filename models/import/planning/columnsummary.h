@@ -114,6 +114,14 @@ struct ColumnSummary
     }
     bool hasValues() const { return isMostly(numbers + durations) && !isMostly(dates); }
     bool isUnused() const { return zeros == filled; } ///< true if all cells are empty or 0
+    bool isConstant() const { return texts.size() == 1 && filled == rowCount && rowCount >= 3; }
+    bool isFreeText() const { return isText() && !isMostly(codes); }
+    /// Returns true if the column is one of several that are named after a time of day.
+    bool isInterval() const { return !group.isEmpty() && ParsedDateTime::parse(group); }
+    bool hasIntegersUpTo(qint64 limit) const
+    {
+        return isNumeric() && fractions + negatives == 0 && largestPlainNumber <= limit * 1000;
+    }
     /// Returns true if the name or the unit indicates money.
     bool isMoney() const;
     /// Returns false if the column has the name or the unit of something else than money.
@@ -135,6 +143,12 @@ struct ColumnSummary
 };
 
 QList<ColumnSummary> summarizeColumns(const Table &table);
+
+/// Returns true if \p columns have a column "Tracker", as in Daybook's layout for spreadsheets.
+bool namesTrackers(const QList<ColumnSummary> &columns);
+
+/// Returns signsFromBalance() for the columns \p amount and \p balance in the first rows of \p table.
+QList<int> balanceSigns(const Table &table, const QList<ColumnSummary> &columns, int amount, int balance);
 
 /// Returns the order of the dates in \p column, or no value if it is ambiguous.
 std::optional<DateOrder> detectDateOrder(const ColumnSummary &column, QDate today);

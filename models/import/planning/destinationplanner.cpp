@@ -3,7 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
 #include "models/import/parsers/unitspelling.h"
-#include "models/import/planning/fieldmapper.h"
+#include "models/import/planning/fieldunits.h"
 #include "models/import/planning/profilesuggester.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"

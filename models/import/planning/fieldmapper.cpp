@@ -1,7 +1,7 @@
 #include "models/import/planning/fieldmapper.h"
 
 #include "models/import/parsers/unitspelling.h"
-#include "sync/internal/text.h"
+#include "models/import/planning/fieldunits.h"
 #include "sync/internal/textsearch.h"
 
 using namespace Qt::StringLiterals;
@@ -20,43 +20,6 @@ QString meaningOf(const TrackerField &field)
 }
 
 } // namespace
-
-TrackerField fieldFor(const ColumnRule &rule, const QString &unit, bool isDuration)
-{
-    TrackerField field{rule.key, fitTrackerName(removeUnstorableCharacters(rule.field)),
-                       removeUnstorableCharacters(unit)};
-    field.setFormat(isDuration ? u"duration"_s : rule.format);
-    field.aggregation = rule.kind;
-    return field;
-}
-
-bool canGetUnit(const Tracker &tracker, const TrackerField &field)
-{
-    return !tracker.stored.latestEntryAt && tracker.id != defaultTracker().id &&
-           field.type == FieldType::Number && field.unit.isEmpty() && !field.hasTarget() &&
-           !field.hasHadTarget() && !tracker.defaultValue && tracker.recurrences.isEmpty();
-}
-
-std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field)
-{
-    const QString own = source.displayUnit();
-    const qsizetype points = source.type == FieldType::Rating ? source.ratingWords.size() : scoreMaximum(own);
-    if (field.type == FieldType::Rating && points > 0 && points != field.ratingWords.size())
-        return {};
-    if (own.isEmpty() || (field.displayUnit().isEmpty() && !isCurrency(own)) ||
-        meansUnit(own, field.displayUnit()))
-        return field.displayUnit();
-    return field.accepts(own) ? std::optional(own) : std::nullopt;
-}
-
-QStringList unitCandidates(const QString &unit, const TrackerField &field)
-{
-    QStringList units = field.convertibleUnits();
-    units.removeIf([&unit](const QString &other) {
-        return !other.contains(u' ') || !isSameUnit(other.section(u' ', 1), unit);
-    });
-    return units;
-}
 
 FieldMapper::FieldMapper(const QList<ColumnSummary> &columns, ImportProfile &profile, QString series,
                          Tracker tracker)
@@ -128,58 +91,65 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     return column.canBeMoney();
 }
 
-bool FieldMapper::has(Evidence evidence, const Source &source, const TrackerField &field) const
+/// A price per liter is not the cost, and an average is not a reading. The user can still choose them.
+bool FieldMapper::canSuggest(const Source &source, const TrackerField &field) const
 {
-    const ColumnSummary &column = m_columns[source.rule.column];
-    const bool isPrimary = field.key == m_fields.first().key;
-    const QString name = foldCase(source.definition.name);
-    if (evidence == Evidence::Name)
-        return name == foldCase(field.name) || name == field.key ||
-               (isPrimary && name == foldCase(m_tracker.name));
-    // A price per liter is not the cost, and an average is not a reading.
-    if (!fits(source, field) || column.isNamed({Term::Price, Term::Statistic}) || field.isIncome)
-        return evidence == Evidence::Meaning && source.rule.key == field.key;
-    if (evidence == Evidence::Unit) {
-        if (!source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty())
-            return true;
-        const bool isAmount = m_tracker.aggregationOf(field) == TrackerKind::Amount;
-        const bool isUnnamed = isGenericFieldName(source.rule.field) && (isAmount || !column.isMoney());
-        const bool isCheckMark = field.type == FieldType::CheckMark && source.definition.type == field.type;
-        return isPrimary && (isCheckMark || (isUnnamed && sources(true).size() == 1));
-    }
-    if (source.rule.key == field.key ||
-        (!meaningOf(field).isEmpty() && meaningOf(source.definition) == meaningOf(field)))
-        return true;
-    if (isMoney(field))
-        return source.rule.kind == TrackerKind::Amount && (column.isMoney() || m_profile.spendingSign != 0);
-    return m_tracker.aggregationOf(field) == TrackerKind::Meter &&
-           (source.rule.kind ? source.rule.kind == TrackerKind::Meter : column.isNamed({Term::Meter}));
+    return fits(source, field) && !field.isIncome &&
+           !m_columns[source.rule.column].isNamed({Term::Price, Term::Statistic});
 }
 
-/// Returns the keys of the fields by ColumnRule::field. A field gets a source only if no other source has the
-/// same evidence for it, and no other field has the same evidence for that source.
+bool FieldMapper::hasName(const Source &source, const TrackerField &field) const
+{
+    const QString name = foldCase(source.definition.name);
+    return name == foldCase(field.name) || name == field.key ||
+           (isPrimary(field) && name == foldCase(m_tracker.name));
+}
+
+bool FieldMapper::hasMeaning(const Source &source, const TrackerField &field) const
+{
+    const ColumnSummary &column = m_columns[source.rule.column];
+    const std::optional<TrackerKind> &kind = source.rule.kind;
+    const bool isSame = !meaningOf(field).isEmpty() && meaningOf(source.definition) == meaningOf(field);
+    const bool isPayment =
+        isMoney(field) && kind == TrackerKind::Amount && (column.isMoney() || m_profile.spendingSign != 0);
+    const bool isReading = m_tracker.aggregationOf(field) == TrackerKind::Meter &&
+                           (kind ? kind == TrackerKind::Meter : column.isNamed({Term::Meter}));
+    return source.rule.key == field.key || (canSuggest(source, field) && (isSame || isPayment || isReading));
+}
+
+bool FieldMapper::hasUnit(const Source &source, const TrackerField &field) const
+{
+    const bool hasUnits = !source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty();
+    const bool isCheckMark = field.type == FieldType::CheckMark && source.definition.type == field.type;
+    const bool isOnlyValue =
+        isGenericFieldName(source.rule.field) && sources(true).size() == 1 &&
+        (m_tracker.aggregationOf(field) == TrackerKind::Amount || !m_columns[source.rule.column].isMoney());
+    return canSuggest(source, field) && (hasUnits || (isPrimary(field) && (isCheckMark || isOnlyValue)));
+}
+
+/// Returns the keys of the fields by ColumnRule::field. Unless their names are equal, a field gets a source
+/// only if neither has a rival with the same evidence.
 QHash<QString, QString> FieldMapper::match() const
 {
     QHash<QString, QString> keys;
     QList<Source> free = sources(true);
     QList<TrackerField> open = m_fields;
-    for (const Evidence evidence : {Evidence::Name, Evidence::Meaning, Evidence::Unit}) {
+    for (const auto evidence : {&FieldMapper::hasName, &FieldMapper::hasMeaning, &FieldMapper::hasUnit}) {
+        const auto has = std::bind_front(evidence, this);
         for (const QList<TrackerField> fields = open; const TrackerField &field : fields) {
-            const auto isLikely = [&](const Source &source) { return has(evidence, source, field); };
-            const auto source = std::ranges::find_if(std::as_const(free), isLikely);
+            const auto source = std::ranges::find_if(std::as_const(free),
+                                                     [&](const Source &other) { return has(other, field); });
             if (source == free.cend())
                 continue;
             // A unit is too little evidence for the primary field while a column without a unit may be it.
+            const bool needsProof = evidence == &FieldMapper::hasUnit && isPrimary(field);
             const auto isRival = [&](const Source &other) {
-                const bool needsProof = evidence == Evidence::Unit && field.key == m_fields.first().key;
-                return needsProof ? fits(other, field) : isLikely(other);
+                return needsProof ? fits(other, field) : has(other, field);
             };
-            const auto alsoClaims = [&](const TrackerField &other) { return has(evidence, *source, other); };
-            const bool isClear =
-                evidence == Evidence::Name ||
-                (std::ranges::count_if(free, isRival) <= 1 && std::ranges::count_if(fields, alsoClaims) == 1);
+            const auto alsoClaims = [&](const TrackerField &other) { return has(*source, other); };
             open.removeOne(field);
-            if (isClear) {
+            if (evidence == &FieldMapper::hasName || (std::ranges::count_if(free, isRival) <= 1 &&
+                                                      std::ranges::count_if(fields, alsoClaims) == 1)) {
                 keys.insert(source->rule.field, field.key);
                 free.erase(source);
             }
@@ -217,8 +187,7 @@ QStringList FieldMapper::suggest()
     }
     QStringList open;
     for (const TrackerField &field : m_fields) {
-        const bool isOptional =
-            field.key != m_fields.first().key && (field.isIncome || field.type == FieldType::CheckMark);
+        const bool isOptional = !isPrimary(field) && (field.isIncome || field.type == FieldType::CheckMark);
         if (keys.key(field.key).isNull() && !isOptional)
             open += field.key;
     }
@@ -239,7 +208,7 @@ std::optional<ImportQuestion> FieldMapper::question(const QString &key, const Im
     QStringList likely;
     QList<Source> deselected = sources(false);
     std::ranges::stable_sort(deselected, std::greater(), [&](const Source &source) {
-        return std::pair(has(Evidence::Meaning, source, field), has(Evidence::Unit, source, field));
+        return std::pair(hasMeaning(source, field), hasUnit(source, field));
     });
     for (const Source &source : std::as_const(deselected)) {
         const int column = source.rule.column;
@@ -249,7 +218,7 @@ std::optional<ImportQuestion> FieldMapper::question(const QString &key, const Im
         question.answers.append(
             {tr("%1: %2").arg(table.titleOf(column), table.examplesOf(column, source.rule.part)), u"field"_s,
              prefix + number});
-        if (has(Evidence::Meaning, source, field))
+        if (hasMeaning(source, field))
             likely += number;
     }
     if (question.answers.isEmpty() && !selected.isEmpty())

@@ -7,20 +7,6 @@
 
 namespace daybook {
 
-/// Returns the field that a new tracker would get for the values of \p rule, which are in \p unit, or are
-/// durations such as `7:30` if \p isDuration is true.
-TrackerField fieldFor(const ColumnRule &rule, const QString &unit, bool isDuration);
-
-/// Returns true if \p field of \p tracker has no unit, and can still get one without changing any number.
-bool canGetUnit(const Tracker &tracker, const TrackerField &field);
-
-/// Returns the Quantity::unit that the values of \p source have in \p field, or no value if it cannot convert
-/// them. Values without a unit are in its display unit. A currency is never dropped.
-std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field);
-
-/// Returns the units of \p field that the ambiguous \p unit can stand for, such as `US gal` for `gal`.
-QStringList unitCandidates(const QString &unit, const TrackerField &field);
-
 /// Suggests the columns for the fields of an existing tracker or a template. See "Fields" in import.md.
 class FieldMapper
 {
@@ -50,13 +36,16 @@ private:
         ColumnRule rule; ///< the first of them
         TrackerField definition;
     };
-    /// From the strongest evidence that a source belongs to a field to the weakest.
-    enum class Evidence { Name, Meaning, Unit };
 
     QList<Source> sources(bool areSelected) const;
     bool acceptsUnit(const Source &source, const TrackerField &field) const;
     bool fits(const Source &source, const TrackerField &field) const;
-    bool has(Evidence evidence, const Source &source, const TrackerField &field) const;
+    /// These test whether a source belongs to a field, from the strongest evidence to the weakest.
+    bool hasName(const Source &source, const TrackerField &field) const;
+    bool hasMeaning(const Source &source, const TrackerField &field) const;
+    bool hasUnit(const Source &source, const TrackerField &field) const;
+    bool canSuggest(const Source &source, const TrackerField &field) const;
+    bool isPrimary(const TrackerField &field) const { return field.key == m_fields.first().key; }
     QHash<QString, QString> match() const;
 
     const QList<ColumnSummary> &m_columns;

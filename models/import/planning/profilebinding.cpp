@@ -35,6 +35,8 @@ std::optional<ImportProfile> bindProfile(ImportProfile profile, const Table &tab
             // A profile that names the complete header knows its unit.
             if (!names[column].unit.isEmpty() && !(rule.unit && rule.headers.contains(table.header[column])))
                 rule.unit = names[column].unit;
+            if (!rule.priceOf.isEmpty())
+                rule.priceOf = table.header.value(find({rule.priceOf}), rule.priceOf);
             rule.field = rule.field.isEmpty() ? names[column].name : rule.field;
             rule.series.replace("{column}"_L1, names[column].name);
         }

@@ -80,6 +80,8 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
         for (ColumnRule *rule : std::as_const(values[i])) {
             if (!field.key.isEmpty() && !rule->key.isEmpty() && rule->key != field.key)
                 detachFromField(*rule);
+            if (!addsColumns) // A measurement gets the price itself.
+                rule->priceOf.clear();
             renameField(*rule, field.name);
             rule->role = isValueRole(rule->role) ? rule->role : ColumnRole::Value;
             rule->series = series;

@@ -16,10 +16,9 @@ namespace {
 
 Decimal wholeNumber(int number) { return *Decimal::fromThousandths(number * 1000LL); }
 
-bool anyColumnIs(const QList<ColumnSummary> &columns, std::initializer_list<Term> terms)
+bool isVitalSign(const ColumnSummary &column)
 {
-    return std::ranges::any_of(columns,
-                               [terms](const ColumnSummary &column) { return column.isNamed(terms); });
+    return column.isNamed({Term::Weight, Term::Systolic, Term::Glucose});
 }
 
 bool isPressure(const ColumnSummary &column)
@@ -82,13 +81,44 @@ WordMap directionWords(const ColumnSummary &column)
     return words;
 }
 
+/// Finds columns that are named after a time of day, and sets of columns that repeat side by side.
+void groupRepeatedColumns(const QStringList &header, QList<ColumnSummary> &columns)
+{
+    const auto isRepeated = [&header](qsizetype i) {
+        return !header[i].isEmpty() && header.count(header[i]) > 1;
+    };
+    const auto isClock = [](const QString &name) {
+        return ParsedDateTime::parse(name) && !ParsedDateTime::parse(name)->hasDate;
+    };
+    const bool hasIntervals = std::ranges::count_if(header, isClock) > 1 &&
+                              std::ranges::none_of(columns, &ColumnSummary::timedDates);
+    bool repeatsDate = false;
+    bool repeatsAllNumbers = true;
+    for (qsizetype i = 0; i < header.size(); ++i) {
+        repeatsDate |= isRepeated(i) && columns[i].dates > 0;
+        repeatsAllNumbers &= isRepeated(i) || !columns[i].isNumeric();
+    }
+    for (int i = 0, start = 0, number = 1; i < header.size(); ++i) {
+        if (isRepeated(i) && header.indexOf(header[i], start) < i) {
+            start = i;
+            ++number;
+        }
+        if (hasIntervals && isClock(header[i])) {
+            columns[i].group = header[i];
+            columns[i].name = ColumnName::parse({});
+        } else if (repeatsDate || (repeatsAllNumbers && isRepeated(i) && !columns[i].isText())) {
+            columns[i].group = QString::number(number);
+        }
+    }
+}
+
 /// Builds the profile for the roles that a RoleDetector has found.
 class ProfileSuggester
 {
     Q_DECLARE_TR_FUNCTIONS(ProfileSuggester)
 
 public:
-    ProfileSuggester(const Table &table, int index, QList<ColumnSummary> &columns)
+    ProfileSuggester(const Table &table, int index, const QList<ColumnSummary> &columns)
         : m_table(table),
           m_columns(columns),
           m_detector(table, index, columns),
@@ -100,7 +130,6 @@ public:
     {
         for (const int column : m_values)
             addValue(column);
-        addAmountParts();
         nameSeries(usesTableName);
         addOtherColumns();
         suggestSigns(m_table, m_columns, m_profile);
@@ -122,19 +151,14 @@ private:
             return key == u"weight" ? Weight : Glucose;
         if (column.hasTicks() && !m_series.contains(Pressure))
             return FirstHabit + index;
-        const bool isLedger = m_detector.hasMoney() || std::ranges::any_of(m_values, [this](int i) {
-                                  return m_columns[i].isNamed({Term::Meter, Term::Price}) &&
-                                         !m_columns[i].isNamed({Term::Body});
-                              });
-        if (isLedger || column.isNamed({Term::Score, Term::Duration, Term::Pulse}))
-            return column.isNamed({Term::Sum}) && !isLedger ? Sums : Others;
-        if (column.isNamed({Term::Sum}))
-            return Sums;
-        for (const Topic main : {Weight, Pressure}) {
-            if (m_series.contains(main))
-                return main;
-        }
-        return Others;
+        const auto isMeter = [this](int i) {
+            return m_columns[i].isNamed({Term::Meter, Term::Price}) && !m_columns[i].isNamed({Term::Body});
+        };
+        if (m_detector.hasMoney() || std::ranges::any_of(m_values, isMeter))
+            return Others;
+        if (column.isNamed({Term::Sum, Term::Score, Term::Duration, Term::Pulse}))
+            return column.isNamed({Term::Sum}) ? Sums : Others;
+        return m_series.contains(Weight) ? Weight : m_series.contains(Pressure) ? Pressure : Others;
     }
 
     QString seriesOf(int column, QString field)
@@ -172,17 +196,6 @@ private:
             if (role == ColumnRole::Value)
                 makeFieldUnique(rule, m_profile);
             m_profile.columns += rule;
-        }
-    }
-
-    void addAmountParts()
-    {
-        for (const auto &[column, factor] : m_detector.amountParts().asKeyValueRange()) {
-            ColumnRule part = m_profile.columns.first();
-            part.headers = QStringList(m_table.header[column]);
-            part.column = column;
-            part.scale = factor < 0 ? std::optional(wholeNumber(factor)) : std::nullopt;
-            m_profile.columns += part;
         }
     }
 
@@ -254,6 +267,7 @@ private:
 ProfileSuggestion suggestProfile(const Table &table, int index, QList<ColumnSummary> &columns,
                                  bool usesTableName)
 {
+    groupRepeatedColumns(table.header, columns);
     return ProfileSuggester(table, index, columns).suggest(usesTableName);
 }
 
@@ -287,7 +301,7 @@ QList<ColumnRule> suggestRules(const Table &table, const QList<ColumnSummary> &c
         rule.kind = TrackerKind::Amount;
         for (auto text = cells.texts.keyBegin(); text != cells.texts.keyEnd(); ++text)
             rule.words[*text] = wholeNumber(tickOf(*text) == true ? 1 : 0);
-    } else if (anyColumnIs(columns, {Term::Weight, Term::Systolic, Term::Glucose}) &&
+    } else if (std::ranges::any_of(columns, isVitalSign) &&
                (!rule.key.isEmpty() || cells.isNamed({Term::Body})) && cells.negatives * 2 <= cells.filled) {
         // Scales and monitors write 0 or -1 for a value that they did not measure.
         rule.words = {{u"0"_s, std::nullopt}, {u"-1"_s, std::nullopt}};
@@ -326,7 +340,7 @@ void suggestSigns(const Table &table, const QList<ColumnSummary> &columns, Impor
     if ((!amount.isMoney() && !balance) || namesTrackers(columns))
         return;
     const bool lowersBalance =
-        balance && signsFromBalance(balanceRows(table, columns, first->column, balance->column)).contains(-1);
+        balance && balanceSigns(table, columns, first->column, balance->column).contains(-1);
     if (amount.negatives == 0 && amount.creditMarks > 0)
         profile.signs = Signs::CreditMarks;
     else if (amount.negatives == 0 && lowersBalance)

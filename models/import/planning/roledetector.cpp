@@ -7,8 +7,6 @@
 
 #include <QRegularExpression>
 
-#include <numeric>
-
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -18,21 +16,52 @@ namespace {
 /// The number of rows in which relations between columns are searched.
 constexpr qsizetype relationSampleSize = 200;
 
-bool isConstant(const ColumnSummary &column)
+bool hasDates(const ColumnSummary &column)
 {
-    return column.texts.size() == 1 && column.filled == column.rowCount && column.rowCount >= 3;
+    // An account number or a meter reading can look like 20260214, or like a Unix time.
+    const bool canBeNumeric = column.isNamed({Term::Date, Term::TimeOfDay}) || !column.name.phrase.isKnown();
+    if (!canBeNumeric && column.allTextsMatch(isNumberText))
+        return false;
+    return column.isMostly(column.epochs) ||
+           (column.dates > 0 && column.isMostly(column.dates + column.timesOfDay));
 }
 
-bool isFreeText(const ColumnSummary &column) { return column.isText() && !column.isMostly(column.codes); }
-
-bool hasIntegersUpTo(const ColumnSummary &column, qint64 limit)
+bool hasTimesOfDay(const ColumnSummary &column)
 {
-    return column.isNumeric() && column.fractions + column.negatives == 0 &&
-           column.largestPlainNumber <= limit * 1000;
+    if (column.isNamed({Term::Duration}) || column.name.phrase.namesMeasurement() ||
+        !(column.name.unit.isEmpty() || column.name.unit == u"h"))
+        return false;
+    // Only the name shows that 7.30 or 8 is a time.
+    const bool isNamed =
+        column.isNamed({Term::Hour}) || (column.isNamed({Term::TimeOfDay}) && column.maxLength > 2);
+    return column.isMostly(column.timesOfDay) || (isNamed && column.allTextsMatch([](const QString &text) {
+               return ParsedDateTime::parseNumericTime(text).has_value();
+           }));
+}
+
+/// Returns true for a column of numbers, unless its cells show that they identify or date the rows.
+bool hasMeasurements(const ColumnSummary &column)
+{
+    if (column.isNamed({Term::Value}))
+        return column.hasValues() || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
+    const bool isNote = column.isNamed({Term::Note}) && column.numbers < column.filled;
+    if (!column.hasValues() || isNote || (column.isUnused() && column.group.isEmpty()))
+        return false;
+    if (isUnit(column.unit) || column.numbersPerCell > 1 || column.name.phrase.namesMeasurement() ||
+        column.isNamed({Term::Duration, Term::Balance}))
+        return !column.isMostly(column.epochs) || column.isNamed({Term::Meter});
+    const bool isAccountNumber =
+        column.texts.size() == 1 && column.fractions == 0 && column.maxLength >= 6 && column.filled > 1;
+    const bool isPartOfTime =
+        column.isNamed({Term::Date, Term::SecondaryDate, Term::Year, Term::Month, Term::TimeOfDay}) &&
+        (column.isMostly(column.timesOfDay) ||
+         (!column.isNamed({Term::TimeOfDay}) && column.hasIntegersUpTo(2200)));
+    const bool isUserNumber = column.isNamed({Term::Source}) && column.hasIntegersUpTo(10);
+    return !column.isMostly(column.codes) && !isAccountNumber && !isPartOfTime && !isUserNumber;
 }
 
 /// Returns a lower number for a column that is more suitable as the primary field.
-qsizetype rankOf(const ColumnSummary &column)
+qsizetype primaryRank(const ColumnSummary &column)
 {
     static const QStringList leadingKeys = {u"systolic"_s, u"diastolic"_s, u"weight"_s, u"glucose"_s};
     const qsizetype rank =
@@ -42,146 +71,56 @@ qsizetype rankOf(const ColumnSummary &column)
     return leadingKeys.size() + (column.isNamed({Term::Money, Term::Sum, Term::Meter}) ? 0 : 1);
 }
 
-/// Returns the number of \p rows whose amount is not the change of the balance. The rows can have either
-/// order, and the balance can be a debt.
-qsizetype mismatchCount(const QList<BalanceRow> &rows)
-{
-    qsizetype fewest = rows.size();
-    for (const auto &[step, sign] : {std::pair(-1, 1), {1, 1}, {-1, -1}, {1, -1}}) {
-        qsizetype count = 0;
-        for (qsizetype i = 0; i < rows.size(); ++i) {
-            const auto &[amount, balance] = rows[i];
-            if (const auto before = rows.value(i + step).balance; balance && before)
-                count += balance->thousandths() - before->thousandths() !=
-                                 amount.value_or(Decimal()).thousandths() * sign
-                             ? 1
-                             : 0;
-        }
-        fewest = std::min(fewest, count);
-    }
-    return fewest;
-}
-
 } // namespace
 
-bool namesTrackers(const QList<ColumnSummary> &columns)
-{
-    return std::ranges::any_of(columns,
-                               [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
-}
-
-QList<BalanceRow> balanceRows(const Table &table, const QList<ColumnSummary> &columns, int amount,
-                              int balance)
-{
-    NumberFormats formats = columns[amount].numberFormats;
-    formats.merge(columns[balance].numberFormats);
-    const QChar point = allDecimalPoints[formats.best().value_or(0)];
-    QList<BalanceRow> rows;
-    for (qsizetype i = 0; i < std::min(table.rowCount(), relationSampleSize); ++i) {
-        const CsvRow row = table.row(i);
-        const auto number = [&](int column) {
-            const auto quantity = parseQuantity(row.cell(column), point);
-            return quantity ? std::optional(quantity->value) : std::nullopt;
-        };
-        rows.append({number(amount), number(balance)});
-    }
-    return rows;
-}
-
-RoleDetector::RoleDetector(const Table &table, int index, QList<ColumnSummary> &columns)
+RoleDetector::RoleDetector(const Table &table, int index, const QList<ColumnSummary> &columns)
     : m_table(table),
       m_index(index),
       m_columns(columns),
       m_roles(columns.size())
 {
     // A column keeps its first role, so the steps with the clearest evidence come first.
-    groupRepeatedColumns();
-    detectTime();
-    detectNamedTexts();
+    detectDate();
+    detectOwnColumns();
     detectTimeOfDay();
     detectSides();
     detectValues();
     detectBalance();
-    detectUnnamedSides();
+    askAboutSides();
     detectDirection();
     selectAmount();
     detectUnits();
     detectSeriesNames();
     detectNotes();
-    detectPayee();
 }
 
-/// Finds columns that are named after a time of day, and sets of columns that repeat side by side.
-void RoleDetector::groupRepeatedColumns()
-{
-    const QStringList &header = m_table.header;
-    const auto isRepeated = [&header](qsizetype i) {
-        return !header[i].isEmpty() && header.count(header[i]) > 1;
-    };
-    const auto isClock = [](const QString &name) {
-        return ParsedDateTime::parse(name) && !ParsedDateTime::parse(name)->hasDate;
-    };
-    const bool hasIntervals = std::ranges::count_if(header, isClock) > 1 &&
-                              std::ranges::none_of(m_columns, &ColumnSummary::timedDates);
-    bool repeatsDate = false;
-    bool repeatsAllNumbers = true;
-    for (qsizetype i = 0; i < header.size(); ++i) {
-        repeatsDate |= isRepeated(i) && m_columns[i].dates > 0;
-        repeatsAllNumbers &= isRepeated(i) || !m_columns[i].isNumeric();
-    }
-    for (int i = 0, start = 0, number = 1; i < header.size(); ++i) {
-        if (isRepeated(i) && header.indexOf(header[i], start) < i) {
-            start = i;
-            ++number;
-        }
-        if (hasIntervals && isClock(header[i])) {
-            m_columns[i].group = header[i];
-            m_columns[i].name = ColumnName::parse({});
-        } else if (hasIntervals && m_columns[i].isNumeric()) { // The total of the day.
-            assign(i, ColumnRole::Ignored);
-        } else if (repeatsDate || (repeatsAllNumbers && isRepeated(i) && !m_columns[i].isText())) {
-            m_columns[i].group = QString::number(number);
-        }
-    }
-}
+// --- Times -----------------------------------------------------------------------------------------------
 
-void RoleDetector::detectTime()
+void RoleDetector::detectDate()
 {
+    using enum ColumnRole;
+    QList<int> candidates = freeColumns(hasDates);
     // A date that is the same in all rows may be the date of the export.
-    const auto score = [](const ColumnSummary &column) {
-        const bool isNamedTime = column.isNamed({Term::Date, Term::TimeOfDay});
-        const bool isEpoch = column.isMostly(column.epochs) && (isNamedTime || !column.name.phrase.isKnown());
-        // An account number or a meter reading can look like 20260214.
-        const bool isNumber =
-            !isNamedTime && column.name.phrase.isKnown() && column.allTextsMatch(isNumberText);
-        const bool isDate =
-            column.dates > 0 && column.isMostly(column.dates + column.timesOfDay) && !isNumber;
-        return std::tuple(isDate || isEpoch, isDate || isNamedTime, !column.isNamed({Term::SecondaryDate}),
-                          column.filled * 2 > column.rowCount, !isConstant(column), column.filled);
-    };
-    QList<int> candidates(m_columns.size());
-    std::iota(candidates.begin(), candidates.end(), 0);
-    std::ranges::stable_sort(candidates, std::greater(), [&](int i) { return score(m_columns[i]); });
-    for (const int i : std::as_const(candidates)) {
-        if (std::get<0>(score(m_columns[i])))
-            assign(i, ColumnRole::Time);
-    }
-    const qsizetype time = m_roles.indexOf(ColumnRole::Time);
-    if (time < 0 || m_columns[time].yearlessDates > 0)
-        assignWhere(ColumnRole::Year,
-                    [](const ColumnSummary &column) { return column.isNamed({Term::Year}); });
-    if (time < 0) {
-        assignWhere(ColumnRole::Month,
-                    [](const ColumnSummary &column) { return column.isNamed({Term::Month}); });
-        assignWhere(ColumnRole::Day, [](const ColumnSummary &column) {
-            return column.isNamed({Term::Day, Term::Date}) && hasIntegersUpTo(column, 31);
+    std::ranges::stable_sort(candidates, std::greater(), [this](int i) {
+        const ColumnSummary &column = m_columns[i];
+        return std::tuple(column.dates > 0 || column.isNamed({Term::Date, Term::TimeOfDay}),
+                          !column.isNamed({Term::SecondaryDate}), column.filled * 2 > column.rowCount,
+                          !column.isConstant(), column.filled);
+    });
+    for (const int i : std::as_const(candidates))
+        assign(i, Time);
+    if (candidates.isEmpty() || m_columns[candidates.first()].yearlessDates > 0)
+        assignNamed(Year, {Term::Year});
+    if (candidates.isEmpty()) {
+        assignNamed(Month, {Term::Month});
+        assignWhere(Day, [](const ColumnSummary &column) {
+            return column.isNamed({Term::Day, Term::Date}) && column.hasIntegersUpTo(31);
         });
     }
-    assignWhere(ColumnRole::Zone, [](const ColumnSummary &column) {
+    assignWhere(Zone, [](const ColumnSummary &column) {
         return std::any_of(column.texts.keyBegin(), column.texts.keyEnd(), [&column](const QString &text) {
-            return (column.isNamed({Term::Zone}) ||
-                    (text.contains(u'/') && column.isText() && column.texts.size() < 10)) &&
-                   parseTimeZoneName(text).isValid();
+            const bool isRegion = text.contains(u'/') && column.isText() && column.texts.size() < 10;
+            return (isRegion || column.isNamed({Term::Zone})) && parseTimeZoneName(text).isValid();
         });
     });
 }
@@ -190,167 +129,135 @@ void RoleDetector::detectTimeOfDay()
 {
     using enum ColumnRole;
     assignWhere(Meridiem, [](const ColumnSummary &column) {
-        return column.allTextsMatch([](const QString &text) {
-            return text.toLower().remove(u'.') == u"am" || text.toLower().remove(u'.') == u"pm";
-        });
+        static const QRegularExpression meridiem(uR"(\A[aApP]\.?[mM]\.?\z)"_s);
+        return column.allTextsMatch([](const QString &text) { return text.contains(meridiem); });
     });
-    const int date = int(m_roles.indexOf(Time));
-    if (date >= 0 && m_columns[date].timedDates + m_columns[date].timesOfDay + m_columns[date].epochs > 0)
+    const qsizetype date = m_roles.indexOf(Time);
+    if (const ColumnSummary dates = m_columns.value(date);
+        dates.timedDates + dates.timesOfDay + dates.epochs > 0)
         return;
     const bool hasSum = std::ranges::any_of(m_columns, [](const ColumnSummary &column) {
         return column.isNamed({Term::Sum}) && !column.isMoney();
     });
-    for (int i = 0; i < m_columns.size(); ++i) {
+    for (const QList<int> candidates = freeColumns(hasTimesOfDay); const int i : candidates) {
         const ColumnSummary &column = m_columns[i];
-        const bool isNamedTime = column.isNamed({Term::TimeOfDay, Term::Date});
-        const bool isClock = column.isMostly(column.timesOfDay) ||
-                             (isNamedTime && column.allTextsMatch([&column](const QString &text) {
-                                 return ParsedDateTime::parseNumericTime(text) &&
-                                        (column.maxLength > 2 || column.isNamed({Term::Hour}));
-                             }) &&
-                              (!column.isNamed({Term::Day}) || column.timesOfDay > 0));
-        if (m_roles[i] || !isClock || column.isNamed({Term::Duration}) ||
-            column.name.phrase.namesMeasurement() ||
-            !(column.name.unit.isEmpty() || column.name.unit == u"h") ||
-            (column.group.isEmpty() && m_roles.contains(TimeOfDay)))
-            continue;
         // In a table with a distance, "Time" can be the duration of a run.
-        const bool canBeDuration = column.durations == column.filled && m_table.hasHeader() &&
-                                   (!isNamedTime || (hasSum && i > date + 1));
+        const bool canBeDuration =
+            column.durations == column.filled && m_table.hasHeader() &&
+            (!column.isNamed({Term::TimeOfDay, Term::Date}) || (hasSum && i > date + 1));
         if (!canBeDuration)
             assign(i, TimeOfDay);
-        else if (std::ranges::any_of(m_columns, &ColumnSummary::isNumeric))
+        else if (!m_roles.contains(TimeOfDay) && std::ranges::any_of(m_columns, &ColumnSummary::isNumeric))
             askForRole(i, tr("The column “%1” can contain times of day or durations."), {TimeOfDay, Value});
     }
     if (const qsizetype hour = m_roles.indexOf(TimeOfDay); hour >= 0 && m_columns[hour].maxLength <= 2)
-        assignWhere(Minute, [](const ColumnSummary &column) { return column.isNamed({Term::Minute}); });
+        assignNamed(Minute, {Term::Minute});
 }
 
-/// Assigns the roles that a column can have even if its cells are numbers.
-void RoleDetector::detectNamedTexts()
-{
-    assignWhere(ColumnRole::Tracker,
-                [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
-    for (const ColumnRole role : allColumnRoles()) {
-        const Field *field = additionalFieldOf(role);
-        assignWhere(role, [field](const ColumnSummary &column) {
-            return field && column.maxLength <= field->maximumCodePoints &&
-                   QStringList{field->name, fieldTitle(field->name)}.contains(column.name.name,
-                                                                              Qt::CaseInsensitive);
-        });
-    }
-}
-
-/// Finds a named pair of columns for outgoing and incoming money.
-void RoleDetector::detectSides()
-{
-    const auto isSide = [](Term term, Term opposite) {
-        return [=](const ColumnSummary &column) {
-            return column.isNamed({term}) && !column.isNamed({opposite, Term::Balance}) &&
-                   (column.unit.isEmpty() || isCurrency(column.unit)) && !column.isMostly(column.codes) &&
-                   (!column.isText() || column.unreadableNumbers > 0);
-        };
-    };
-    const Predicate isDebit = isSide(Term::Debit, Term::Credit);
-    const Predicate isCredit = isSide(Term::Credit, Term::Debit);
-    if (std::ranges::any_of(m_columns, isDebit) && std::ranges::any_of(m_columns, isCredit)) {
-        assignWhere(ColumnRole::Debit, isDebit);
-        assignWhere(ColumnRole::Credit, isCredit);
-    }
-}
+// --- Values ----------------------------------------------------------------------------------------------
 
 void RoleDetector::detectValues()
 {
     using enum ColumnRole;
-    for (int i = 0; i < m_columns.size(); ++i) {
-        if (hasMeasurements(i))
-            assign(i, Value);
-    }
+    if (m_columns.size() > 2 && m_columns[0].isSequence && m_columns[0].unit.isEmpty() &&
+        !m_columns[0].name.phrase.namesMeasurement())
+        assign(0, Ignored); // The number of the row.
+    // Beside a column for each time of day, the only other number is the total of the day.
+    const bool hasIntervals = std::ranges::any_of(m_columns, &ColumnSummary::isInterval);
+    assignWhere(Value, [=](const ColumnSummary &column) {
+        return hasMeasurements(column) && column.isInterval() == hasIntervals;
+    });
     const bool hasNumbers = !valueColumns().isEmpty();
     const bool isMoney = hasMoney();
-    for (int i = 0; i < m_columns.size(); ++i) {
+    for (const QList<int> texts = freeColumns(&ColumnSummary::isText); const int i : texts) {
         const ColumnSummary &column = m_columns[i];
-        if (m_roles[i] || !column.isText() || column.isNamed({Term::Note, Term::Unit, Term::Balance}))
+        if (isMoney || column.isNamed({Term::Note, Term::Unit, Term::Balance}))
             continue;
-        const bool isRequired =
-            column.isNamed({Term::Systolic, Term::Weight}) || (column.isNamed({Term::Money}) && !isMoney);
-        if ((column.hasTicks() && !isMoney) || (!hasNumbers && column.isNamed({Term::Score})))
+        if (column.hasTicks() || (!hasNumbers && column.isNamed({Term::Score})))
             assign(i, Value);
-        else if (isRequired || (column.isMostly(column.unreadableNumbers) && !isConstant(column) && !isMoney))
+        else if (column.isNamed({Term::Systolic, Term::Weight, Term::Money}) ||
+                 (column.isMostly(column.unreadableNumbers) && !column.isConstant()))
             askForRole(i, tr("The numbers in the column “%1” cannot be read."), {Ignored, Note, Value});
     }
 }
 
-/// Returns true for a column of numbers, unless its cells show that they identify, count or date the rows.
-bool RoleDetector::hasMeasurements(int index) const
+/// A second column of units is the currency of a converted amount, unless it has a value beside it.
+void RoleDetector::detectUnits()
 {
-    const ColumnSummary &column = m_columns[index];
-    if (column.isNamed({Term::Value}))
-        return column.hasValues() || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
-    const bool isNote = column.isNamed({Term::Note}) && column.numbers < column.filled;
-    if (!column.hasValues() || isNote || (column.isUnused() && column.group.isEmpty()))
-        return false;
-    if (isUnit(column.unit) || column.numbersPerCell > 1 || column.name.phrase.namesMeasurement() ||
-        column.isNamed({Term::Duration, Term::Balance}))
-        return !column.isMostly(column.epochs) || column.isNamed({Term::Meter});
-    // The start or the end of an activity is not a duration.
-    if (column.isMostly(column.timesOfDay))
-        return !column.isNamed({Term::Date, Term::SecondaryDate, Term::TimeOfDay});
+    const QList<int> values = valueColumns();
+    const auto hasUnits = [](const ColumnSummary &column) {
+        const bool isEvident =
+            column.allTextsMatch(isUnit) && column.maxLength > 1 && !column.isNamed({Term::Note});
+        return column.isText() && column.maxLength <= maximumUnitCodePoints &&
+               (isEvident || column.isNamed({Term::Unit}));
+    };
+    for (const QList<int> candidates = freeColumns(hasUnits); const int i : candidates) {
+        const bool hasValue =
+            !m_roles.contains(ColumnRole::Unit) || values.contains(i - 1) || values.contains(i + 1);
+        assign(i,
+               hasValue && !m_columns[i].isNamed({Term::Converted}) ? ColumnRole::Unit : ColumnRole::Ignored);
+    }
+    if (const QList<int> units = columnsWith(ColumnRole::Unit);
+        units.size() > 1 && values.size() == 1 && m_columns[units[0]].texts != m_columns[units[1]].texts)
+        askForRole(units[1], tr("Several columns have units. Does “%1” belong to another amount?"),
+                   {ColumnRole::Ignored});
+}
 
-    const bool isAccountNumber =
-        column.texts.size() == 1 && column.fractions == 0 && column.maxLength >= 6 && column.filled > 1;
-    const bool isCounter = index == 0 && column.isSequence && m_columns.size() > 2;
-    const bool isPartOfDate =
-        column.isNamed({Term::Date, Term::Year, Term::Month}) && hasIntegersUpTo(column, 2200);
-    const bool isUserNumber = column.isNamed({Term::Source}) && hasIntegersUpTo(column, 10);
-    return !column.isMostly(column.codes) && !isAccountNumber && !isCounter && !isPartOfDate && !isUserNumber;
+// --- Statements ------------------------------------------------------------------------------------------
+
+/// Finds a named pair of columns for outgoing and incoming money.
+void RoleDetector::detectSides()
+{
+    const auto columnsFor = [this](Term side, Term opposite) {
+        return freeColumns([=](const ColumnSummary &column) {
+            return column.isNamed({side}) && !column.isNamed({opposite, Term::Balance}) && column.isMoney() &&
+                   !column.isMostly(column.codes) && (!column.isText() || column.unreadableNumbers > 0);
+        });
+    };
+    const QList<int> debits = columnsFor(Term::Debit, Term::Credit);
+    const QList<int> credits = columnsFor(Term::Credit, Term::Debit);
+    if (debits.isEmpty() || credits.isEmpty())
+        return;
+    for (const QList<int> sides = debits + credits; const int i : sides)
+        assign(i, debits.contains(i) ? ColumnRole::Debit : ColumnRole::Credit);
 }
 
 /// Finds the balance by its name, or by its relation to another column. Without an amount, it is a value.
 void RoleDetector::detectBalance()
 {
     constexpr qsizetype maxStatementValues = 6;
-    QList<int> values = valueColumns();
-    values.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
-    const auto isNamedBalance = [this](int i) { return m_columns[i].isNamed({Term::Balance}); };
+    const QList<int> values = possibleAmounts();
+    const auto isNamed = [this](int i) { return m_columns[i].isNamed({Term::Balance}); };
     const auto followsAmount = [&](int balance) {
         return m_roles[balance] == ColumnRole::Value && std::ranges::any_of(values, [&](int amount) {
-                   const QList<int> signs =
-                       signsFromBalance(balanceRows(m_table, m_columns, amount, balance));
+                   const QList<int> signs = balanceSigns(m_table, m_columns, amount, balance);
                    // A single matching row can be a coincidence.
                    return amount != balance && signs.contains(-1) && signs.size() - signs.count(0) > 1;
                });
     };
-    auto balance = std::ranges::find_if(values, isNamedBalance);
+    auto balance = std::ranges::find_if(values, isNamed);
     if (balance == values.end() && values.size() <= maxStatementValues)
         balance = std::ranges::find_if(values, followsAmount);
-    const bool hasAmount = !std::ranges::all_of(values, isNamedBalance) ||
-                           std::ranges::any_of(m_columns, [](const ColumnSummary &column) {
-                               return column.isMoney() && !column.isNamed({Term::Balance});
-                           });
-    if (balance != values.end() && hasAmount && !namesTrackers(m_columns))
+    const bool hasAmount = values.size() > std::ranges::count_if(values, isNamed) ||
+                           !freeColumns(&ColumnSummary::isMoney).isEmpty();
+    if (balance != values.end() && hasAmount)
         m_roles[*balance] = ColumnRole::Balance;
 }
 
 /// Asks about two columns that may be outgoing and incoming money in an unknown language.
-void RoleDetector::detectUnnamedSides()
+void RoleDetector::askAboutSides()
 {
-    const QList<int> values = valueColumns();
-    if (values.size() != 2 || values != columnsWith(ColumnRole::Value) || namesTrackers(m_columns))
+    const QList<int> values = possibleAmounts();
+    if (values.size() != 2 || values != columnsWith(ColumnRole::Value))
         return;
     const ColumnSummary &first = m_columns[values[0]];
     const ColumnSummary &second = m_columns[values[1]];
-    const auto isLarge = [](const ColumnSummary &column) {
-        return column.largestPlainNumber >= 1'000'000 || column.isMoney();
-    };
     const bool alternate = first.filled - first.zeros + second.filled - second.zeros == first.rowCount;
-    if (!alternate || !first.canBeMoney() || !second.canBeMoney() || !first.group.isEmpty() ||
-        !(m_roles.contains(ColumnRole::Balance) || isLarge(first) || isLarge(second)))
+    const bool isLarge = std::max(first.largestPlainNumber, second.largestPlainNumber) >= 1'000'000;
+    if (!alternate || !first.group.isEmpty() || !(hasMoney() || isLarge))
         return;
     const auto answer = [&](const QString &text, const QString &roles) {
-        return ImportAnswer{text, u"role"_s,
-                            roles.arg(ColumnIndex{m_index, values[0]}.toString(),
-                                      ColumnIndex{m_index, values[1]}.toString())};
+        return ImportAnswer{text, u"role"_s, roles.arg(nameOf(values[0]), nameOf(values[1]))};
     };
     m_questions[values[0]] = {
         ImportQuestion::Topic::Role,
@@ -363,33 +270,25 @@ void RoleDetector::detectUnnamedSides()
 
 void RoleDetector::detectDirection()
 {
-    const int first = valueColumns().value(0, -1);
-    if (first < 0 || m_roles[first] != ColumnRole::Value || !m_columns[first].canBeMoney())
+    const int amount = valueColumns().value(0, -1);
+    if (amount < 0 || m_roles[amount] != ColumnRole::Value || !m_columns[amount].canBeMoney())
         return;
-    const bool isMoney = m_columns[first].isMoney() || m_roles.contains(ColumnRole::Balance);
-    // If the payments are negative already, the words add nothing.
-    const auto hasUnsignedPayments = [this, first](const ColumnSummary &column) {
-        static const QRegularExpression minusSign(u"[-−(]"_s);
-        qint64 balance = 0;
-        for (qsizetype i = 0; i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
-            const CsvRow row = m_table.row(i);
-            if (directionOf(row.cell(&column - m_columns.constData())) < 0)
-                balance += row.cell(first).contains(minusSign) ? -1 : 1;
-        }
-        return m_columns[first].negatives == 0 || balance > 0;
-    };
-    const bool isKnown = assignWhere(ColumnRole::Direction, [&](const ColumnSummary &column) {
-        qint64 knownCount =
+    const bool isMoney = m_columns[amount].isMoney() || m_roles.contains(ColumnRole::Balance);
+    const bool isUnsigned = m_columns[amount].negatives == 0;
+    const auto hasDirections = [isMoney](const ColumnSummary &column) {
+        qint64 count =
             column.missingTexts.contains(u"-") && column.texts.contains(u"+"_s) ? column.filled : 0;
-        for (const auto &[text, count] : column.texts.asKeyValueRange())
-            knownCount += (isMoney || text.size() > 3) && directionOf(text) != 0 ? count : 0;
-        return column.isText() && !column.isNamed({Term::Note}) &&
-               (column.isMostly(knownCount) ||
-                (column.isNamed({Term::Debit}) && column.isNamed({Term::Credit}))) &&
-               hasUnsignedPayments(column);
-    });
-    // Two short codes may be the direction in an unknown language.
-    if (!isKnown && isMoney && m_columns[first].negatives == 0 && !m_roles.contains(ColumnRole::Balance))
+        for (const auto &[text, occurrences] : column.texts.asKeyValueRange())
+            count += (isMoney || text.size() > 3) && directionOf(text) != 0 ? occurrences : 0;
+        const bool isNamed = column.isNamed({Term::Debit}) && column.isNamed({Term::Credit});
+        return column.isText() && !column.isNamed({Term::Note}) && (column.isMostly(count) || isNamed);
+    };
+    for (const QList<int> candidates = freeColumns(hasDirections); const int i : candidates) {
+        if (isUnsigned || !hasNegativePayments(amount, i))
+            assign(i, ColumnRole::Direction);
+    }
+    // Two short codes may be the direction in an unknown language. ProfileReader asks for their meaning.
+    if (isMoney && isUnsigned && !m_roles.contains(ColumnRole::Balance))
         assignWhere(ColumnRole::Direction, [](const ColumnSummary &column) {
             return column.isText() && column.filled == column.rowCount && column.texts.size() == 2 &&
                    column.rowCount > 2 && column.maxLength <= 2 && !column.hasTicks() &&
@@ -397,106 +296,65 @@ void RoleDetector::detectDirection()
         });
 }
 
-/// A statement has one amount per row. Its other numbers are references, rates or foreign amounts.
+/// Returns true if the amounts that the column \p direction calls outgoing are mostly negative already.
+bool RoleDetector::hasNegativePayments(int amount, int direction) const
+{
+    static const QRegularExpression minusSign(u"[-−(]"_s);
+    qint64 signSum = 0;
+    for (qsizetype i = 0; i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
+        if (const CsvRow row = m_table.row(i); directionOf(row.cell(direction)) < 0)
+            signSum += row.cell(amount).contains(minusSign) ? -1 : 1;
+    }
+    return signSum <= 0;
+}
+
+/// A statement has one amount per row. Its other numbers are references, rates, fees or foreign amounts.
 void RoleDetector::selectAmount()
 {
     using enum ColumnRole;
-    const QList<int> values = valueColumns();
+    const QList<int> candidates = possibleAmounts();
+    if (candidates.isEmpty() || !hasMoney())
+        return;
+    const int balance = int(m_roles.indexOf(Balance));
     const bool hasSides = m_roles.contains(Debit);
-    if (!hasMoney() || values.isEmpty() || namesTrackers(m_columns))
-        return;
-    QList<int> candidates = columnsWith(Value);
-    candidates.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
-    if (!hasSides && m_roles.contains(Balance) && candidates.size() > 1 && selectAmountByBalance(values))
-        return;
-    const bool isStatement = hasSides || m_roles.contains(Balance) || m_roles.contains(Direction) ||
-                             m_columns[values.first()].negatives > 0;
-    for (const int i : std::as_const(candidates)) {
-        const ColumnSummary &column = m_columns[i];
-        const bool isSecondary = column.isNamed({Term::Converted, Term::Balance}) ||
-                                 (isStatement && (hasSides || !column.isMoney()));
-        if (i != values.first() && isSecondary)
+    int amount = valueColumns().constFirst();
+    if (balance >= 0 && !hasSides)
+        amount = std::ranges::max(candidates, {}, [&](int i) {
+            const QList<int> signs = balanceSigns(m_table, m_columns, i, balance);
+            return std::pair(signs.size() - signs.count(0), !signs.isEmpty() && m_columns[i].negatives > 0);
+        });
+    const bool isSigned = m_roles.contains(Direction) || m_columns[amount].negatives > 0;
+    for (const int i : candidates) {
+        const bool isSecondary = hasSides || balance >= 0 || (isSigned && !m_columns[i].isMoney()) ||
+                                 m_columns[i].isNamed({Term::Converted, Term::Balance});
+        if (i != amount && m_roles[i] == Value && isSecondary)
             m_roles[i] = Ignored;
     }
 }
 
-/// Keeps only the one of \p candidates, or the sum or difference of two, that explains the balance best.
-/// Returns false if none explains it.
-bool RoleDetector::selectAmountByBalance(const QList<int> &candidates)
-{
-    const int balance = int(m_roles.indexOf(ColumnRole::Balance));
-    const auto rowsOf = [&](int amount) { return balanceRows(m_table, m_columns, amount, balance); };
-    constexpr qsizetype minRowsPerMismatch = 10;
-    constexpr qsizetype maxCandidates = 8;
-    qsizetype fewest = rowsOf(balance).size() / minRowsPerMismatch + 1;
-    QList<std::pair<int, int>> best; // Columns with their factors.
-    const auto consider = [&](const QList<std::pair<int, int>> &terms) {
-        QList<BalanceRow> rows = rowsOf(terms.first().first);
-        const QList<BalanceRow> parts = terms.size() > 1 ? rowsOf(terms.last().first) : QList<BalanceRow>();
-        for (qsizetype i = 0; i < parts.size(); ++i) {
-            const auto sum = Decimal::fromThousandths(rows[i].amount.value_or(Decimal()).thousandths() +
-                                                      parts[i].amount.value_or(Decimal()).thousandths() *
-                                                          terms.last().second);
-            rows[i].amount = sum ? *sum : Decimal();
-        }
+// --- Texts -----------------------------------------------------------------------------------------------
 
-        if (const qsizetype count = mismatchCount(rows); count < fewest) {
-            fewest = count;
-            best = terms;
-        }
-    };
-    QList<int> columns = candidates.mid(0, maxCandidates);
-    // An amount without signs can fit by chance if all checked rows are payments.
-    std::stable_partition(columns.begin(), columns.end(),
-                          [this](int i) { return m_columns[i].negatives > 0; });
-    for (const int amount : columns)
-        consider({{amount, 1}});
-    for (qsizetype i = 0; i < columns.size() && fewest > 0; ++i) {
-        for (const int part : columns.sliced(i + 1)) {
-            consider({{columns[i], 1}, {part, 1}});
-            consider({{columns[i], 1}, {part, -1}});
-        }
-    }
-    if (best.isEmpty())
-        return false;
-    for (const int i : candidates)
-        m_roles[i] = i == best.first().first ? ColumnRole::Value : ColumnRole::Ignored;
-    if (best.size() > 1)
-        m_amountParts.insert(best.last().first, best.last().second);
-    return true;
-}
-
-void RoleDetector::detectUnits()
+/// Finds the columns of Daybook's own exports. They are texts even if their cells are numbers.
+void RoleDetector::detectOwnColumns()
 {
-    using enum ColumnRole;
-    const QList<int> values = valueColumns();
-    for (int i = 0; i < m_columns.size(); ++i) {
-        const ColumnSummary &column = m_columns[i];
-        const bool isUnitColumn =
-            column.isNamed({Term::Unit}) ||
-            (column.allTextsMatch(isUnit) && column.maxLength > 1 && !column.isNamed({Term::Note}));
-        // The unit of an ignored amount is ignored too.
-        const bool isForOther =
-            column.isNamed({Term::Converted}) ||
-            (m_roles.contains(Unit) && !values.contains(i - 1) && !values.contains(i + 1));
-        if (column.isText() && column.maxLength <= maximumUnitCodePoints && isUnitColumn)
-            assign(i, isForOther ? Ignored : Unit);
+    assignNamed(ColumnRole::Tracker, {Term::Tracker});
+    for (const ColumnRole role : allColumnRoles()) {
+        assignWhere(role, [field = additionalFieldOf(role)](const ColumnSummary &column) {
+            return field && column.maxLength <= field->maximumCodePoints &&
+                   QStringList{field->name, fieldTitle(field->name)}.contains(column.name.name,
+                                                                              Qt::CaseInsensitive);
+        });
     }
-    if (const QList<int> units = columnsWith(Unit);
-        units.size() > 1 && values.size() == 1 && m_columns[units[0]].texts != m_columns[units[1]].texts)
-        askForRole(units[1], tr("Several columns have units. Does “%1” belong to another amount?"),
-                   {Ignored});
 }
 
 /// Finds the column that assigns each row to a measurement, a sensor or a user.
 void RoleDetector::detectSeriesNames()
 {
     const QList<int> values = valueColumns();
-    const qsizetype time = m_roles.indexOf(ColumnRole::Time);
-    if (hasMoney() || values.isEmpty() || time < 0)
+    if (hasMoney() || values.isEmpty() || !m_roles.contains(ColumnRole::Time))
         return;
     const auto hasNames = [](const ColumnSummary &column) {
-        return isFreeText(column) && column.maxLength <= maximumTrackerNameCodePoints &&
+        return column.isFreeText() && column.maxLength <= maximumTrackerNameCodePoints &&
                !column.isNamed({Term::Note});
     };
     const bool isGeneric = m_columns[values.first()].isNamed({Term::Value});
@@ -504,23 +362,18 @@ void RoleDetector::detectSeriesNames()
         assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
             return isGeneric && hasNames(column) && column.isNamed({term});
         });
-    if (!m_table.hasHeader() && std::ranges::count_if(m_columns, isFreeText) > 1)
-        assignWhere(ColumnRole::Tracker, hasNames); // The first of several texts names the series.
-
-    // The data of one user needs no name, but a file per sensor does.
     const bool isPersonal = std::ranges::any_of(
         values, [this](int i) { return !standardFieldKey(m_columns[i].name.name).isEmpty(); });
+    const ColumnSummary &times = m_columns[m_roles.indexOf(ColumnRole::Time)];
     assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
-        return (isPersonal ? column.namesUser() : column.isNamed({Term::Source})) && column.texts.size() > 1;
-    });
-    assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
-        return !isPersonal && column.isNamed({Term::Source}) && hasNames(column);
-    });
-    // One value per instant and text, such as the registers of a meter.
-    const ColumnSummary &times = m_columns[time];
-    assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
-        return values.size() == 1 && times.isMostly(times.timedDates) && hasNames(column) &&
-               column.texts.size() > 1 && times.texts.first() == column.texts.size();
+        const bool varies = column.texts.size() > 1;
+        // The data of one user needs no name, but a file per sensor does.
+        const bool isSource = isPersonal ? column.namesUser() && varies
+                                         : column.isNamed({Term::Source}) && (varies || hasNames(column));
+        // The registers of a meter have one row for each instant.
+        const bool isRegister = values.size() == 1 && times.isMostly(times.timedDates) && hasNames(column) &&
+                                varies && times.texts.first() == column.texts.size();
+        return isSource || isRegister;
     });
 }
 
@@ -534,16 +387,16 @@ void RoleDetector::detectNotes()
     });
     for (int i = 0; i < m_columns.size(); ++i) {
         const ColumnSummary &column = m_columns[i];
-        const bool isDescription = isFreeText(column) && !isConstant(column) && !column.hasTicks() &&
+        const bool isDescription = column.isFreeText() && !column.isConstant() && !column.hasTicks() &&
                                    !column.isNamed({Term::Zone, Term::Balance, Term::Status}) &&
                                    (isMoney || column.texts.size() > 1 || !column.namesUser());
-        if (isMoney && column.isNamed({Term::Account}) && column.isMostly(column.codes + column.numbers)) {
-            if (m_roles[i].value_or(Ignored) == Ignored)
-                m_roles[i] = Account;
-        } else if (isDescription || (column.isNamed({Term::Note}) && !column.isMostly(column.dates))) {
+        if (isMoney && column.isNamed({Term::Account}) && column.isMostly(column.codes + column.numbers))
+            m_roles[i] = m_roles[i].value_or(Ignored) == Ignored ? Account : m_roles[i];
+        else if (isDescription || (column.isNamed({Term::Note}) && !column.isMostly(column.dates)))
             assign(i, isMoney && column.isNamed({Term::Payee}) ? Payee : Note);
-        }
     }
+    if (isMoney && !m_roles.contains(Payee))
+        detectPayee();
 }
 
 /// If another column is named as the note, the most varied text is the payee. A type of payment has few
@@ -553,19 +406,18 @@ void RoleDetector::detectPayee()
     const QList<int> notes = columnsWith(ColumnRole::Note);
     QList<int> others = notes;
     others.removeIf([this](int i) {
-        return m_columns[i].isNamed({Term::Note, Term::Category}) ||
-               (m_columns[i].isNamed({Term::SeriesName}) && !m_columns[i].namesUser());
+        return m_columns[i].isNamed({Term::Note, Term::Category, Term::SeriesName}) &&
+               !m_columns[i].namesUser();
     });
-    if (!hasMoney() || m_roles.contains(ColumnRole::Payee) || others.isEmpty() ||
-        others.size() == notes.size())
+    if (others.isEmpty() || others == notes)
         return;
     const auto variety = [this](int i) { return m_columns[i].texts.size(); };
-    const int best = *std::ranges::max_element(others, {}, variety);
-    constexpr qsizetype minVariety = 3;
-    if (variety(best) >= minVariety &&
-        variety(best) * 2 > variety(*std::ranges::max_element(notes, {}, variety)))
+    const int best = std::ranges::max(others, {}, variety);
+    if (variety(best) > 2 && variety(best) * 2 > variety(std::ranges::max(notes, {}, variety)))
         m_roles[best] = ColumnRole::Payee;
 }
+
+// --- Roles -----------------------------------------------------------------------------------------------
 
 bool RoleDetector::hasMoney() const
 {
@@ -574,27 +426,22 @@ bool RoleDetector::hasMoney() const
            std::ranges::any_of(columnsWith(Value), [this](int i) { return m_columns[i].isMoney(); });
 }
 
-bool RoleDetector::assign(int column, ColumnRole role)
+QList<int> RoleDetector::valueColumns() const
 {
-    const auto isRival = [&](int other) {
-        return m_columns[other].group == m_columns[column].group || m_columns[other].group.isEmpty() ||
-               m_columns[column].group.isEmpty();
-    };
-    if (m_roles[column] || (!isRepeatableRole(role) && std::ranges::any_of(columnsWith(role), isRival)))
-        return false;
-    m_roles[column] = role;
-    return true;
+    QList<int> columns = columnsWith(ColumnRole::Value);
+    std::ranges::stable_sort(columns, {}, [this](int i) { return primaryRank(m_columns[i]); });
+    return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
 }
 
-bool RoleDetector::assignWhere(ColumnRole role, const Predicate &matches)
+/// Daybook's own layout is no statement, because its columns belong to different trackers.
+QList<int> RoleDetector::possibleAmounts() const
 {
-    bool isAssigned = false;
-    for (int i = 0; i < m_columns.size(); ++i)
-        isAssigned |= !m_roles[i] && matches(m_columns[i]) && assign(i, role);
-    return isAssigned;
+    QList<int> columns = namesTrackers(m_columns) ? QList<int>() : valueColumns();
+    columns.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
+    return columns;
 }
 
-QList<int> RoleDetector::columnsWith(ColumnRole role) const
+QList<int> RoleDetector::columnsWith(std::optional<ColumnRole> role) const
 {
     QList<int> columns;
     for (int i = 0; i < m_roles.size(); ++i) {
@@ -604,20 +451,39 @@ QList<int> RoleDetector::columnsWith(ColumnRole role) const
     return columns;
 }
 
-QList<int> RoleDetector::valueColumns() const
+QList<int> RoleDetector::freeColumns(const Predicate &matches) const
 {
-    QList<int> columns = columnsWith(ColumnRole::Value);
-    std::ranges::stable_sort(columns, {}, [this](int i) { return rankOf(m_columns[i]); });
-    return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
+    QList<int> columns = columnsWith(std::nullopt);
+    columns.removeIf([&](int i) { return !matches(m_columns[i]); });
+    return columns;
 }
 
-/// \p text has a placeholder for the title of the column.
+void RoleDetector::assign(int column, ColumnRole role)
+{
+    const auto isRival = [&, &group = m_columns[column].group](int other) {
+        return m_columns[other].group == group || m_columns[other].group.isEmpty() || group.isEmpty();
+    };
+    if (!m_roles[column] && (isRepeatableRole(role) || std::ranges::none_of(columnsWith(role), isRival)))
+        m_roles[column] = role;
+}
+
+void RoleDetector::assignWhere(ColumnRole role, const Predicate &matches)
+{
+    for (const QList<int> columns = freeColumns(matches); const int i : columns)
+        assign(i, role);
+}
+
+void RoleDetector::assignNamed(ColumnRole role, std::initializer_list<Term> terms)
+{
+    assignWhere(role, [terms](const ColumnSummary &column) { return column.isNamed(terms); });
+}
+
 void RoleDetector::askForRole(int column, const QString &text, const QList<ColumnRole> &choices)
 {
     ImportQuestion question{ImportQuestion::Topic::Role, text.arg(m_table.titleOf(column))};
     for (const ColumnRole role : choices)
-        question.answers.append({columnRoleTitle(role), u"role"_s,
-                                 ColumnIndex{m_index, column}.toString() + u'=' + columnRoleName(role)});
+        question.answers.append(
+            {columnRoleTitle(role), u"role"_s, nameOf(column) + u'=' + columnRoleName(role)});
     m_questions.insert(column, question);
 }
 

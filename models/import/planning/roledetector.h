@@ -2,7 +2,6 @@
 
 #include "models/import/planning/columnsummary.h"
 #include "models/import/profile/importprofile.h"
-#include "models/import/profile/runningbalance.h"
 
 #include <QCoreApplication>
 
@@ -14,56 +13,49 @@ class RoleDetector
     Q_DECLARE_TR_FUNCTIONS(RoleDetector)
 
 public:
-    /// The arguments must outlive the object. Sets the ColumnSummary::group of repeated \p columns.
-    RoleDetector(const Table &table, int index, QList<ColumnSummary> &columns);
+    /// The arguments must outlive the object. \p index is the position of \p table in its file.
+    RoleDetector(const Table &table, int index, const QList<ColumnSummary> &columns);
 
     const QList<std::optional<ColumnRole>> &roles() const { return m_roles; } ///< empty if nothing suits
     /// Returns a question for each column whose role is unclear.
     const QMap<int, ImportQuestion> &questions() const { return m_questions; }
-    QList<int> columnsWith(ColumnRole role) const;
+    QList<int> columnsWith(std::optional<ColumnRole> role) const;
     QList<int> valueColumns() const; ///< the most suitable primary field first
-    /// Returns the factor for each column that the balance shows to be a part of the amount, such as a fee.
-    const QMap<int, int> &amountParts() const { return m_amountParts; }
     bool hasMoney() const;
 
 private:
     using Predicate = std::function<bool(const ColumnSummary &)>;
 
-    void groupRepeatedColumns();
-    void detectTime();
+    void detectDate();
     void detectTimeOfDay();
-    void detectNamedTexts();
-    void detectSides();
     void detectValues();
-    bool hasMeasurements(int index) const;
-    void detectBalance();
-    void detectUnnamedSides();
-    void detectDirection();
-    void selectAmount();
-    bool selectAmountByBalance(const QList<int> &candidates);
     void detectUnits();
+    void detectSides();
+    void detectBalance();
+    void askAboutSides();
+    void detectDirection();
+    bool hasNegativePayments(int amount, int direction) const;
+    void selectAmount();
+    void detectOwnColumns();
     void detectSeriesNames();
     void detectNotes();
     void detectPayee();
 
-    bool assign(int column, ColumnRole role);
-    /// Assigns \p role to each free column that \p matches, as far as the role can be repeated.
-    bool assignWhere(ColumnRole role, const Predicate &matches);
+    QList<int> possibleAmounts() const;
+    QList<int> freeColumns(const Predicate &matches) const; ///< the matching columns without a role
+    /// These skip a column that has a role, and respect isRepeatableRole().
+    void assign(int column, ColumnRole role);
+    void assignWhere(ColumnRole role, const Predicate &matches);
+    void assignNamed(ColumnRole role, std::initializer_list<Term> terms);
+    /// \p text has a placeholder for the title of the column.
     void askForRole(int column, const QString &text, const QList<ColumnRole> &choices);
+    QString nameOf(int column) const { return ColumnIndex{m_index, column}.toString(); }
 
     const Table &m_table;
     const int m_index;
-    QList<ColumnSummary> &m_columns;
+    const QList<ColumnSummary> &m_columns;
     QList<std::optional<ColumnRole>> m_roles;
-    QMap<int, int> m_amountParts;
     QMap<int, ImportQuestion> m_questions;
 };
-
-/// Returns true if \p columns have a column "Tracker", as in Daybook's layout for spreadsheets.
-bool namesTrackers(const QList<ColumnSummary> &columns);
-
-/// Returns the numbers of the columns \p amount and \p balance in the first rows of \p table.
-QList<BalanceRow> balanceRows(const Table &table, const QList<ColumnSummary> &columns, int amount,
-                              int balance);
 
 } // namespace daybook

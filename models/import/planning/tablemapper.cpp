@@ -126,6 +126,8 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     arrangeSeries();
     if (m_profile.identity.isEmpty())
         m_profile.identity = identifyingParts(m_profile.columns);
+    for (ColumnRule &rule : m_profile.identity)
+        rule.priceOf.clear(); // Only the cells identify a row.
     for (const QStringList names = m_profile.series(); const QString &series : names)
         chooseTracker(series);
     applyCorrections();
@@ -664,6 +666,11 @@ void TableMapper::addNotices(const ImportTable &described)
         ignored = ignored.first(maxListedColumns) << u"…"_s;
     if (!ignored.isEmpty())
         m_result.notices += tr("These columns are not imported: %1.").arg(ignored.join(", "_L1));
+    for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
+        if (isValueRole(rule.role) && !rule.priceOf.isEmpty())
+            m_result.notices += tr("“%1” is the product of the columns “%2” and “%3”.")
+                                    .arg(rule.field, described.titleOf(rule.column), rule.priceOf);
+    }
     if (m_profile.inheritsDate)
         m_result.notices += tr("A row without a date gets the date of the row above.");
     const ColumnRule *zone = m_profile.find(ColumnRole::Zone);

@@ -117,6 +117,7 @@ private:
             kinds.emplaceBack(trackerKindName(TrackerKind(i)), TrackerKind(i));
         choice(u"kind"_s, rule.kind, kinds);
         member(u"scale"_s, rule.scale);
+        member(u"priceOf"_s, rule.priceOf);
         member(u"part"_s, rule.part);
         choice(u"durations"_s, rule.durationUnit, {{{}, {}}, {u"h"_s, u"h"_s}, {u"min"_s, u"min"_s}});
         if (rule.headers.isEmpty() && rule.column < 0)

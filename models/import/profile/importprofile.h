@@ -31,6 +31,9 @@ struct ColumnRule
     QString format = {};              ///< see TrackerField::format()
     std::optional<TrackerKind> kind = {};
     std::optional<Decimal> scale = {}; ///< multiplies each number, but not the numbers of `words`
+    /// The header of a quantity, if the numbers are prices for one unit of it. The value is then their
+    /// product, with two decimal places.
+    QString priceOf = {};
     int part = 0;              ///< from 1, the position in a cell such as `124/81`; 0 for the whole cell
     QString durationUnit = {}; ///< `h` or `min` if cells such as `7:30` are durations that start with it
     bool hasWords = false;     ///< a word that `words` lacks is a question instead of an invalid cell

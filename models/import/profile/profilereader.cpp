@@ -481,18 +481,53 @@ void ProfileReader::applyBalance(bool skipsMismatches)
                 reject(entries[i]->row, SkipReason::BalanceMismatch, -1);
             continue;
         }
-        const CsvRow row = m_table.row(entries[mismatches.first()]->row);
-        m_report->ask(
-            {ImportQuestion::Topic::Balance,
-             tr("The amount in line %1 does not match the change of the balance: “%2”. Either the amount "
-                "is wrong, or the file omits rows. Rows affected: %L3.")
-                 .arg(QString::number(row.line), row.excerpt(m_table.separator))
-                 .arg(mismatches.size()),
-             {{tr("Skip These Rows"), u"allow"_s, u"mismatches"_s},
-              {tr("Ignore the Balance"), u"role"_s,
-               ColumnIndex{m_index, rule->column}.toString() + u"=ignore"_s}},
-             m_index});
+        askAboutBalance(rows, entries, isNewestFirst);
     }
+}
+
+/// Offers each unselected column that explains some mismatches in \p rows as a fee. \p entries has the entry
+/// of each row with an amount.
+void ProfileReader::askAboutBalance(const QList<BalanceRow> &rows, const QList<RowEntry *> &entries,
+                                    bool isNewestFirst)
+{
+    const QList<qsizetype> mismatches = findBalanceMismatches(rows, isNewestFirst);
+    const CsvRow row = m_table.row(entries[mismatches.first()]->row);
+    ImportQuestion question{
+        ImportQuestion::Topic::Balance,
+        tr("The amount in line %1 does not match the change of the balance: “%2”. Either the amount "
+           "is wrong, or the file omits rows. Rows affected: %L3.")
+            .arg(QString::number(row.line), row.excerpt(m_table.separator))
+            .arg(mismatches.size()),
+        {},
+        m_index};
+    const auto nameOf = [this](const ColumnRule &rule) {
+        return ColumnIndex{m_index, rule.column}.toString();
+    };
+    const ColumnRule &amount = *std::ranges::find_if(m_profile.columns, isValueRole, &ColumnRule::role);
+    const bool isSigned = amount.role == ColumnRole::Value && !m_profile.find(ColumnRole::Direction);
+    const QChar point = m_profile.format.decimalPoint.value_or(u'.');
+    for (const ColumnRule &rule : m_profile.columns) {
+        if (!isSigned || rule.role != ColumnRole::Ignored || !parseQuantity(row.cell(rule.column), point))
+            continue;
+        QList<BalanceRow> charged = rows;
+        for (qsizetype i = 0; i < rows.size(); ++i) {
+            const auto fee = entries[i] ? parseQuantity(m_table.row(entries[i]->row).cell(rule.column), point)
+                                        : std::nullopt;
+            const std::optional<Decimal> &gross = rows[i].amount;
+            if (!fee || !gross)
+                continue;
+            if (const auto net =
+                    Decimal::fromThousandths(gross->thousandths() - std::abs(fee->value.thousandths())))
+                charged[i].amount = *net;
+        }
+        if (findBalanceMismatches(charged, isNewestFirst).size() < mismatches.size())
+            question.answers.append({tr("Subtract “%1”").arg(m_table.titleOf(rule.column)), u"role"_s,
+                                     u"%1=credit,%2=debit"_s.arg(nameOf(amount), nameOf(rule))});
+    }
+    question.answers.append({tr("Skip These Rows"), u"allow"_s, u"mismatches"_s});
+    question.answers.append(
+        {tr("Ignore the Balance"), u"role"_s, nameOf(*m_profile.find(ColumnRole::Balance)) + u"=ignore"_s});
+    m_report->ask(question);
 }
 
 void ProfileReader::summarize()

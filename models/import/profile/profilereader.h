@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+struct BalanceRow;
+
 /// Summarizes the values of one field of a series. All numbers are thousandths.
 struct SeriesField
 {
@@ -124,6 +126,7 @@ private:
     void askForWord(const CsvRow &row, const ColumnRule &rule);
     void resolveRepeatedHours();
     void applyBalance(bool skipsMismatches);
+    void askAboutBalance(const QList<BalanceRow> &rows, const QList<RowEntry *> &entries, bool isNewestFirst);
     void rejectMisplacedSeparators();
     void summarize();
     void prepareIdentity();

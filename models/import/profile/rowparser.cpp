@@ -21,6 +21,13 @@ Result<Decimal> scaled(Decimal number, std::optional<Decimal> scale)
     return Decimal::fromJsonNumber((Rational(number) * Rational(*scale)).toString().toStdString());
 }
 
+Result<Decimal> costOf(Decimal quantity, Decimal price)
+{
+    constexpr int fractionDigits = 2;
+    return Decimal::fromJsonNumber(
+        (Rational(quantity) * Rational(price)).toString(fractionDigits).toStdString());
+}
+
 /// Returns the value of the cell \p text, which parseDuration() has read as \p duration.
 CellValue durationCellValue(Milliseconds duration, QStringView text, const ColumnRule &rule)
 {
@@ -136,7 +143,13 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
     QString unit = quantity->unit.toString();
     if (!unit.isEmpty() && meansUnit(unit, rule.unit.value_or(QString())))
         unit.clear();
-    const auto number = scaled(quantity->value, rule.scale);
+    auto number = scaled(quantity->value, rule.scale);
+    if (number && !rule.priceOf.isEmpty()) {
+        const auto count = parseQuantity(row.cell(m_table.header.indexOf(rule.priceOf)), m_decimalPoint);
+        if (!count)
+            return false;
+        number = costOf(count->value, *number);
+    }
     if (!number || (!unit.isEmpty() && !isUnit(unit)))
         return false;
     // A statement can have 0 in the unused one of its two columns.

@@ -380,7 +380,7 @@ void TestImportPlan::appliesRule_data()
     row("no value column", "2026-02-03,a\n2026-02-04,b\n", "question: value");
     row("no time column", "Name,Value\na,1\n", "question: time");
     row("unnamed text columns", "2026-02-03|5|Lunch|outside, late\n2026-02-04|x|Lunch|\n",
-        "02-03 Lunch: 5 | outside, late; invalid: line 2");
+        "02-03 : 5 | Lunch · outside, late; invalid: line 2");
     row("units in a second header row", "Date,Temp,Wind\n,°C,km/h\n2026-02-03,1,2\n",
         "02-03 Temp: Temp 1 °C, Wind 2 km/h");
     row("mixed units", "Date,Weight\n2026-02-03,80 kg\n2026-02-04,176 lb\n2026-02-05,81 kg\n",
