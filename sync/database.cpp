@@ -37,7 +37,7 @@ void wakeOnNetworkChange(SyncService &service)
 class Database::Private
 {
 public:
-    /// Selects what happens to the session of the previous account.
+    /// Selects the treatment of the session of the previous account.
     enum class PreviousSession { Keep, End };
 
     explicit Private(Database &database) : q(database) {}

@@ -411,10 +411,17 @@ void EntryController::changeLabel(const QList<RecordId> &ids, const QString &lab
     applyEdit(
         ids.size(), [ids, label](EntryStore &target) { return target.setLabel(ids, label); },
         [this, ids](const Result<void> &result) {
-            if (!reportIfFailed(result) || ids.size() != 1)
+            constexpr qsizetype maxComparedEntries = 100;
+            if (!reportIfFailed(result) || ids.isEmpty() || ids.size() > maxComparedEntries)
                 return;
-            if (const auto entry = store().entry(ids.first()))
-                findPaymentsToLabel(entry->fields);
+            const auto entries = readEntries(store(), ids);
+            if (!entries || entries->isEmpty())
+                return;
+            const EntryFields &first = entries->first().fields;
+            if (std::ranges::all_of(*entries, [key = payeeKey(first)](const Entry &entry) {
+                    return payeeKey(entry.fields) == key;
+                }))
+                findPaymentsToLabel(first);
         });
 }
 

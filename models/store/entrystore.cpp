@@ -430,7 +430,7 @@ Result<void> EntryStore::useSimilarEntries(const QList<DueItem> &items)
 }
 
 // --- Actions on many entries -------------------------------------------------------------------------------
-// Each edit tests the tracker of its entry, because another device can move the entry meanwhile.
+// Each edit tests the tracker of its entry, because another device can move the entry at any time.
 
 Result<void> EntryStore::correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
                                       const std::optional<QList<RecordId>> &ids, QDate targetStart)

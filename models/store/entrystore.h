@@ -67,7 +67,7 @@ public:
     /// Returns the trackers that have a record or entries. The cost is proportional to their number.
     Result<TrackerList> trackers() const;
     /// Saves \p tracker with its settings and rules, as one undo step. It must come from trackers() or
-    /// newTracker(). Changes that another device made to other members meanwhile are kept. A changed target
+    /// newTracker(). Changes that another device has since made to other members are kept. A changed target
     /// applies from \p targetStart, or for all time if that is null.
     ///
     /// Fails with InvalidArgument if the definition is invalid. The code is duplicateTrackerName if the

@@ -149,7 +149,7 @@ private:
             finish(AccountError(handled.error()));
     }
 
-    /// Decides what the new session means for the accounts in the database.
+    /// Decides how the new session affects the accounts in the database.
     Result<void> handleSession()
     {
         const Account &remote = m_session.account;

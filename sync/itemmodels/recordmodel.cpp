@@ -521,7 +521,7 @@ void RecordModel::Private::reset(bool isEmpty)
 {
     const RecordStore *store = !isEmpty && database && database->isOpen() ? &database->store() : nullptr;
     isReplacingQuery = false;
-    if (database) // Otherwise, the rows cannot be read any more.
+    if (database) // Otherwise, the rows can no longer be read.
         clearEditors();
     q.beginResetModel();
     QObject::disconnect(localWrites);

@@ -97,7 +97,7 @@ ClassifiedResponse unexpectedResponse(const TransportReply &reply)
                         detail);
 }
 
-/// Treats the server as unreachable whatever it has responded, so that the session and the queue stay.
+/// Treats the server as unreachable regardless of its response, so that the session and the queue stay.
 ClassifiedResponse incompatibleServerResponse(const TransportReply &reply)
 {
     const QString detail = errorDetail(

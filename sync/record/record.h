@@ -82,7 +82,7 @@ enum class IdState {
     Deleted, ///< the local-only account remembers only the deletions of RecordId::derived() ids
 };
 
-/// Specifies what happens if a new record has an id that is already in use.
+/// Specifies the treatment of a new record whose id is already in use.
 struct InsertPolicy
 {
     /// Applies to IdState::Present.

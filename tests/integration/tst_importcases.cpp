@@ -31,6 +31,45 @@ private Q_SLOTS:
         row("the stages of sleep are added", R"x(
             file 1.csv: Date,Light (s),Deep (s),Awake (s)|2026-02-14,18000,9000,600
             B: import FOLDER/1.csv --template sleep --accept --field Duration=2,3 => added: 1,.*: 7:30 )x");
+        row("a night from its bedtime and its end", R"x(
+            file 1.csv: Date,Bed,Wake|2026-02-03,23:10,06:40|2026-02-04,00:30,07:00
+            file 2.csv: Date,Bed,Wake|2026-02-04,00:30,07:00|2026-02-05,22:00,06:15
+            B: import FOLDER/1.csv --template sleep --accept => Nothing was imported.*--field Duration=2-3
+            B: import FOLDER/1.csv --template sleep --accept --field Duration=2-3 => added: 2,.* 6:30 to 7:30
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
+            B: export - --spreadsheet => 06:40\S*,Sleep,7:30, .*07:00\S*,Sleep,6:30, .*06:15\S*,Sleep,8:15,$)x");
+        row("a night in which the clocks are changed", R"x(
+            file 1.csv: Start,End|2026-03-28 23:10+01:00,2026-03-29 06:40+02:00|2026-03-30 00:30+02:00,2026-03-30 07:30+02:00
+            A: tracker add Sleep --template sleep
+            A: import FOLDER/1.csv --tracker Sleep --accept => Nothing was imported.*--field Duration=1-2
+            A: import FOLDER/1.csv --tracker Sleep --accept --field Duration=1-2 => from 2026-03-29 to 2026-03-30.* 6:30 to 7:00
+            A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 2,)x");
+        row("two nights begin on one day", R"x(
+            file 1.csv: Start,End,Asleep (min)|2026-02-03 00:20,2026-02-03 07:30,420|2026-02-03 23:00,2026-02-04 07:10,480
+            B: import FOLDER/1.csv --template sleep --accept => from 2026-02-03 to 2026-02-04
+            B: stats Sleep => overall 2 7:30 )x");
+        row("the number of the card is no amount", R"x(
+            file 1.csv: 2026-01-17,DEBIT,4711,Phone,30.00|2026-01-18,DEBIT,4711,Parking,4.60|2026-01-19,CREDIT,4712,Shoes returned,-20.00
+            file 2.csv: 2026-01-17,DEBIT,4711,Phone,30|2026-01-18,DEBIT,4711,Parking,4|2026-01-19,CREDIT,4712,Shoes returned,20
+            A: import FOLDER/1.csv --template money --accept => Add --field Amount=3 .* --field Amount=5
+            A: import FOLDER/1.csv --template money --accept --field Amount=5 --set signs=keep --set received=refund
+            A: stats Money --json => "spending": 14.6,
+            B: import FOLDER/2.csv --template money --accept => Which column has the amounts.*--role 3=ignore,5=value
+            B: import FOLDER/2.csv --template money --accept --role 3=ignore,5=value --set received=refund
+            B: stats Money --json => "spending": 14,)x");
+        row("a habit can be named like money", R"x(
+            file 1.csv: Date,Check Balance,Pay Bills,Savings Balance,Trees|2026-02-03,Yes,No,100.50,3|2026-02-04,Yes,Yes,90.10,7
+            B: import FOLDER/1.csv --accept => tracker 'Check Balance' .* 2 in total .*tracker 'Pay Bills' .* 1 in total)x");
+        row("a sheet with both decimal separators", R"x(
+            file 1.csv: Date;Weight|2026-02-03;81,6|2026-02-04;81,0|2026-02-05;77.6
+            file 2.csv: Date;Weight|2026-02-03;81,6|2026-02-04;81,0|2026-02-05;77.6|2026-02-06;77.9|2026-02-07;78,1
+            AB: import FOLDER/1.csv --template weight --unit 2=kg --accept => .77.6. in line 4 .*Nothing was imported
+            A: import FOLDER/1.csv --template weight --accept --set other-decimal=read => added: 3,.* 77,6 kg to 81,6 kg
+            A: import FOLDER/2.csv => added: 2, changed: 0, duplicates: 3,
+            B: import FOLDER/1.csv --template weight --accept --set other-decimal=skip => added: 2,.*invalid: 1)x");
+        row("a unit for a column without a field", R"x(
+            file 1.csv: Date,Weight,Note|2026-02-03,81.6,Monday
+            B: import FOLDER/1.csv --accept --unit 3=kg => .Note. have no effect)x");
         row("two columns of readings are not added", R"x(
             file 1.csv: Time,Sensor Glucose (mg/dL),Finger Glucose (mg/dL)|2026-02-14 08:00,104,|2026-02-14 08:07,,117|2026-02-14 08:15,121,125
             B: tracker add Glucose --template glucose

@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace daybook {
 
@@ -86,6 +87,7 @@ public:
             return addDate(cell, *completed);
         }
         m_summary.timesOfDay += time && !time->hasDate ? 1 : 0;
+        m_summary.eveningTimes += time && !time->hasDate && time->timeOfDay >= 18h ? 1 : 0;
         m_summary.epochs += ParsedDateTime::parseEpoch(cell) ? 1 : 0;
         m_summary.codes += looksLikeCode(cell) ? 1 : 0;
         if (addNumber(cell)) {
@@ -133,6 +135,7 @@ private:
         ++m_summary.dates;
         m_summary.isoDates += time.parts.front().digits == 4 ? 1 : 0;
         m_summary.timedDates += time.timeOfDay > Milliseconds(0) ? 1 : 0;
+        m_summary.morningDates += time.timeOfDay >= 3h && time.timeOfDay < 12h ? 1 : 0;
         DateFormats::ParseResults results;
         for (size_t i = 0; i < allDateOrders.size(); ++i) {
             const QDate date = time.date(allDateOrders[i]);
@@ -202,7 +205,9 @@ std::optional<DateOrder> statedDateOrder(const ColumnName &name)
 
 bool ColumnSummary::isMoney() const
 {
-    return unit.isEmpty() ? name.phrase.hasAny({Term::Money, Term::Debit, Term::Credit}) : isCurrency(unit);
+    if (!unit.isEmpty())
+        return isCurrency(unit);
+    return name.phrase.hasAny({Term::Money, Term::Debit, Term::Credit}) && !hasTicks();
 }
 
 QList<ColumnSummary> summarizeColumns(const Table &table)

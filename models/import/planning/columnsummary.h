@@ -76,11 +76,13 @@ struct ColumnSummary
     qint64 rowCount = 0; ///< including the rows in which the cell is missing
     qint64 filled = 0;
     qint64 dates = 0;
-    qint64 timedDates = 0; ///< excludes midnight, which databases append to plain dates
-    qint64 isoDates = 0;   ///< dates that start with a four-digit year
+    qint64 timedDates = 0;   ///< excludes midnight, which databases append to plain dates
+    qint64 morningDates = 0; ///< with a time from 03:00 to before noon
+    qint64 isoDates = 0;     ///< dates that start with a four-digit year
     qint64 yearlessDates = 0;
     qint64 epochs = 0;
     qint64 timesOfDay = 0;
+    qint64 eveningTimes = 0; ///< `timesOfDay` from 18:00
     qint64 durations = 0;
     qint64 secondDurations = 0;     ///< with hours, minutes and seconds
     double secondDurationHours = 0; ///< their sum
@@ -124,10 +126,11 @@ struct ColumnSummary
     }
     /// Returns true if the name or the unit indicates money.
     bool isMoney() const;
-    /// Returns false if the column has the name or the unit of something else than money.
+    /// Returns false if the column has the name, the unit or the cells of something else than money.
     bool canBeMoney() const
     {
-        return isMoney() || (unit.isEmpty() && (!name.phrase.namesMeasurement() || isNamed({Term::Value})));
+        const bool isUnnamed = unit.isEmpty() && (!name.phrase.namesMeasurement() || isNamed({Term::Value}));
+        return (isMoney() || isUnnamed) && !hasTicks();
     }
     bool isNamed(std::initializer_list<Term> terms) const { return name.phrase.hasAny(terms); }
     bool namesUser() const { return isNamed({Term::Source}) || name.phrase.words() == u" name "; }

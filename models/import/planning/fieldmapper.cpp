@@ -21,6 +21,25 @@ QString meaningOf(const TrackerField &field)
 
 } // namespace
 
+QList<ImportAnswer> spanAnswers(const QString &field, const QList<ColumnSummary> &columns,
+                                const ImportTable &table, int index)
+{
+    QList<ImportAnswer> answers;
+    for (int start = 0, end = 1; end < columns.size(); ++start, ++end) {
+        const auto areMostly = [&](qint64 ColumnSummary::*count) {
+            return columns[start].isMostly(columns[start].*count) &&
+                   columns[end].isMostly(columns[end].*count);
+        };
+        if (areMostly(&ColumnSummary::timedDates) || areMostly(&ColumnSummary::timesOfDay))
+            answers.append(
+                {FieldMapper::tr("From “%1” to “%2”").arg(table.titleOf(start), table.titleOf(end)),
+                 u"field"_s,
+                 u"%1=%2-%3"_s.arg(field, ColumnIndex{index, start}.toString(),
+                                   ColumnIndex{index, end}.toString())});
+    }
+    return answers;
+}
+
 FieldMapper::FieldMapper(const QList<ColumnSummary> &columns, ImportProfile &profile, QString series,
                          Tracker tracker)
     : m_columns(columns),
@@ -91,11 +110,13 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     return column.canBeMoney();
 }
 
-/// A price per liter is not the cost, and an average is not a reading. The user can still choose them.
+/// A price per liter is not the cost, an average is not a reading, and 23:10 is rarely a duration. The user
+/// can still choose them.
 bool FieldMapper::canSuggest(const Source &source, const TrackerField &field) const
 {
-    return fits(source, field) && !field.isIncome &&
-           !m_columns[source.rule.column].isNamed({Term::Price, Term::Statistic});
+    const ColumnSummary &column = m_columns[source.rule.column];
+    return fits(source, field) && !field.isIncome && !column.isNamed({Term::Price, Term::Statistic}) &&
+           column.eveningTimes == 0;
 }
 
 bool FieldMapper::hasName(const Source &source, const TrackerField &field) const
@@ -221,6 +242,8 @@ std::optional<ImportQuestion> FieldMapper::question(const QString &key, const Im
         if (hasMeaning(source, field))
             likely += number;
     }
+    if (field.isDuration() && isPrimary(field))
+        question.answers += spanAnswers(field.name, m_columns, table, index);
     if (question.answers.isEmpty() && !selected.isEmpty())
         return {};
     if (question.answers.isEmpty())

@@ -7,6 +7,11 @@
 
 namespace daybook {
 
+/// Returns the answers that fill \p field with the time between two adjacent columns of times in \p table,
+/// which has the position \p index in its file.
+QList<ImportAnswer> spanAnswers(const QString &field, const QList<ColumnSummary> &columns,
+                                const ImportTable &table, int index);
+
 /// Suggests the columns for the fields of an existing tracker or a template. See "Fields" in import.md.
 class FieldMapper
 {

@@ -80,6 +80,7 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
         for (ColumnRule *rule : std::as_const(values[i])) {
             if (!field.key.isEmpty() && !rule->key.isEmpty() && rule->key != field.key)
                 detachFromField(*rule);
+            rule->until = -1;
             if (!addsColumns) // A measurement gets the price itself.
                 rule->priceOf.clear();
             renameField(*rule, field.name);
@@ -93,6 +94,18 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
     // The signs of a statement apply to the first value, so a replacement keeps the position.
     if (!values.isEmpty() && position < values.first().last() - rules.data())
         rules.move(values.first().last() - rules.data(), position);
+}
+
+void ProfileEditor::setSpan(const QString &series, const TrackerField &field, const ColumnIndex &start,
+                            int end)
+{
+    setField(series, field, {start}, true);
+    ColumnRule &rule = *rulesOf(start.column).constFirst();
+    rule.until = end;
+    rule.durationUnit = u"h"_s;
+    rule.unit = rule.format = QString();
+    rule.hasWords = false;
+    setRole(end, m_columns[end].dates > 0 ? ColumnRole::Time : ColumnRole::TimeOfDay);
 }
 
 void ProfileEditor::describe(int column, const ColumnChoice &choice)

@@ -19,6 +19,9 @@ public:
     /// If \p addsColumns is true, the numbers of a row are added. Otherwise, each is an entry of its own.
     void setField(const QString &series, const TrackerField &field, const QList<ColumnIndex> &sources,
                   bool addsColumns);
+    /// Makes \p field in \p series the time from the column \p start to the column \p end, which then dates
+    /// the entry.
+    void setSpan(const QString &series, const TrackerField &field, const ColumnIndex &start, int end);
     /// Applies the unit, the kind, the scale and the words of \p choice.
     void describe(int column, const ColumnChoice &choice);
     /// Moves the values of \p column to a series of their own, and returns its name.

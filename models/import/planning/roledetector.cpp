@@ -162,7 +162,7 @@ void RoleDetector::detectValues()
     if (m_columns.size() > 2 && m_columns[0].isSequence && m_columns[0].unit.isEmpty() &&
         !m_columns[0].name.phrase.namesMeasurement())
         assign(0, Ignored); // The number of the row.
-    // Beside a column for each time of day, the only other number is the total of the day.
+    // If each time of day has a column, any other number is the total of the day.
     const bool hasIntervals = std::ranges::any_of(m_columns, &ColumnSummary::isInterval);
     assignWhere(Value, [=](const ColumnSummary &column) {
         return hasMeasurements(column) && column.isInterval() == hasIntervals;
@@ -171,7 +171,7 @@ void RoleDetector::detectValues()
     const bool isMoney = hasMoney();
     for (const QList<int> texts = freeColumns(&ColumnSummary::isText); const int i : texts) {
         const ColumnSummary &column = m_columns[i];
-        if (isMoney || column.isNamed({Term::Note, Term::Unit, Term::Balance}))
+        if (isMoney || (column.isNamed({Term::Note, Term::Unit, Term::Balance}) && !column.hasTicks()))
             continue;
         if (column.hasTicks() || (!hasNumbers && column.isNamed({Term::Score})))
             assign(i, Value);
@@ -181,7 +181,7 @@ void RoleDetector::detectValues()
     }
 }
 
-/// A second column of units is the currency of a converted amount, unless it has a value beside it.
+/// A second column of units is the currency of a converted amount, unless a value is adjacent.
 void RoleDetector::detectUnits()
 {
     const QList<int> values = valueColumns();
@@ -238,17 +238,18 @@ void RoleDetector::detectBalance()
     auto balance = std::ranges::find_if(values, isNamed);
     if (balance == values.end() && values.size() <= maxStatementValues)
         balance = std::ranges::find_if(values, followsAmount);
-    const bool hasAmount = values.size() > std::ranges::count_if(values, isNamed) ||
-                           !freeColumns(&ColumnSummary::isMoney).isEmpty();
-    if (balance != values.end() && hasAmount)
+    const bool hasAmount = std::ranges::any_of(m_columns, [](const ColumnSummary &column) {
+        return column.isMoney() && !column.isNamed({Term::Balance});
+    });
+    if (balance != values.end() && (hasAmount || followsAmount(*balance)))
         m_roles[*balance] = ColumnRole::Balance;
 }
 
 /// Asks about two columns that may be outgoing and incoming money in an unknown language.
 void RoleDetector::askAboutSides()
 {
-    const QList<int> values = possibleAmounts();
-    if (values.size() != 2 || values != columnsWith(ColumnRole::Value))
+    const QList<int> values = columnsWith(ColumnRole::Value);
+    if (values.size() != 2 || possibleAmounts().size() != 2 || m_roles.contains(ColumnRole::Debit))
         return;
     const ColumnSummary &first = m_columns[values[0]];
     const ColumnSummary &second = m_columns[values[1]];
@@ -270,8 +271,8 @@ void RoleDetector::askAboutSides()
 
 void RoleDetector::detectDirection()
 {
-    const int amount = valueColumns().value(0, -1);
-    if (amount < 0 || m_roles[amount] != ColumnRole::Value || !m_columns[amount].canBeMoney())
+    const int amount = possibleAmounts().value(0, -1);
+    if (amount < 0 || m_roles[amount] != ColumnRole::Value)
         return;
     const bool isMoney = m_columns[amount].isMoney() || m_roles.contains(ColumnRole::Balance);
     const bool isUnsigned = m_columns[amount].negatives == 0;
@@ -284,7 +285,7 @@ void RoleDetector::detectDirection()
         return column.isText() && !column.isNamed({Term::Note}) && (column.isMostly(count) || isNamed);
     };
     for (const QList<int> candidates = freeColumns(hasDirections); const int i : candidates) {
-        if (isUnsigned || !hasNegativePayments(amount, i))
+        if (isUnsigned || !isSignedAlready(amount, i))
             assign(i, ColumnRole::Direction);
     }
     // Two short codes may be the direction in an unknown language. ProfileReader asks for their meaning.
@@ -296,16 +297,16 @@ void RoleDetector::detectDirection()
         });
 }
 
-/// Returns true if the amounts that the column \p direction calls outgoing are mostly negative already.
-bool RoleDetector::hasNegativePayments(int amount, int direction) const
+/// Returns true if most amounts of one \p direction are negative. A few negative amounts are reversals.
+bool RoleDetector::isSignedAlready(int amount, int direction) const
 {
     static const QRegularExpression minusSign(u"[-−(]"_s);
-    qint64 signSum = 0;
+    QMap<int, qint64> signSums; // By direction.
     for (qsizetype i = 0; i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
-        if (const CsvRow row = m_table.row(i); directionOf(row.cell(direction)) < 0)
-            signSum += row.cell(amount).contains(minusSign) ? -1 : 1;
+        const CsvRow row = m_table.row(i);
+        signSums[directionOf(row.cell(direction))] += row.cell(amount).contains(minusSign) ? -1 : 1;
     }
-    return signSum <= 0;
+    return signSums[-1] <= 0 || signSums[1] < 0;
 }
 
 /// A statement has one amount per row. Its other numbers are references, rates, fees or foreign amounts.
@@ -315,21 +316,31 @@ void RoleDetector::selectAmount()
     const QList<int> candidates = possibleAmounts();
     if (candidates.isEmpty() || !hasMoney())
         return;
-    const int balance = int(m_roles.indexOf(Balance));
-    const bool hasSides = m_roles.contains(Debit);
-    int amount = valueColumns().constFirst();
-    if (balance >= 0 && !hasSides)
-        amount = std::ranges::max(candidates, {}, [&](int i) {
-            const QList<int> signs = balanceSigns(m_table, m_columns, i, balance);
-            return std::pair(signs.size() - signs.count(0), !signs.isEmpty() && m_columns[i].negatives > 0);
-        });
+    const int amount = candidates.first();
+    const bool isBooked = m_roles.contains(Debit) || m_roles.contains(Balance);
     const bool isSigned = m_roles.contains(Direction) || m_columns[amount].negatives > 0;
-    for (const int i : candidates) {
-        const bool isSecondary = hasSides || balance >= 0 || (isSigned && !m_columns[i].isMoney()) ||
-                                 m_columns[i].isNamed({Term::Converted, Term::Balance});
-        if (i != amount && m_roles[i] == Value && isSecondary)
+    for (const QList<int> others = candidates.sliced(1); const int i : others) {
+        const ColumnSummary &column = m_columns[i];
+        if (m_roles[i] != Value)
+            continue;
+        if (m_roles[amount] == Value && !m_columns[amount].isMoney() &&
+            evidenceForAmount(i) == evidenceForAmount(amount))
+            askAboutAmount(amount, i);
+        if (isBooked || (isSigned && !column.isMoney()) || column.isNamed({Term::Converted, Term::Balance}))
             m_roles[i] = Ignored;
     }
+}
+
+void RoleDetector::askAboutAmount(int suggested, int rival)
+{
+    ImportQuestion &question = m_questions[suggested];
+    const auto answer = [&](int column) {
+        return ImportAnswer{m_table.titleOf(column), u"role"_s,
+                            u"%1=ignore,%2=value"_s.arg(nameOf(suggested), nameOf(column))};
+    };
+    if (question.text.isEmpty())
+        question = {ImportQuestion::Topic::Role, tr("Which column has the amounts?"), {answer(suggested)}};
+    question.answers += answer(rival);
 }
 
 // --- Texts -----------------------------------------------------------------------------------------------
@@ -433,12 +444,25 @@ QList<int> RoleDetector::valueColumns() const
     return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
 }
 
-/// Daybook's own layout is no statement, because its columns belong to different trackers.
+/// Returns the most likely column first. Daybook's own layout is no statement, because its columns belong to
+/// different trackers.
 QList<int> RoleDetector::possibleAmounts() const
 {
     QList<int> columns = namesTrackers(m_columns) ? QList<int>() : valueColumns();
     columns.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
+    if (!m_roles.contains(ColumnRole::Debit))
+        std::ranges::stable_sort(columns, std::greater(), [this](int i) { return evidenceForAmount(i); });
     return columns;
+}
+
+/// Returns a greater result for a \p column that is more likely the amount of a statement.
+std::tuple<qsizetype, bool, bool> RoleDetector::evidenceForAmount(int column) const
+{
+    const ColumnSummary &cells = m_columns[column];
+    const int balance = int(m_roles.indexOf(ColumnRole::Balance));
+    const QList<int> signs = balance < 0 ? QList<int>() : balanceSigns(m_table, m_columns, column, balance);
+    const bool hasFormat = signs.isEmpty() ? cells.isMoney() || cells.fractions > 0 : cells.negatives > 0;
+    return {signs.size() - signs.count(0), cells.isMoney(), hasFormat};
 }
 
 QList<int> RoleDetector::columnsWith(std::optional<ColumnRole> role) const

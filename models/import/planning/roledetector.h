@@ -34,14 +34,16 @@ private:
     void detectBalance();
     void askAboutSides();
     void detectDirection();
-    bool hasNegativePayments(int amount, int direction) const;
+    bool isSignedAlready(int amount, int direction) const;
     void selectAmount();
+    void askAboutAmount(int suggested, int rival);
     void detectOwnColumns();
     void detectSeriesNames();
     void detectNotes();
     void detectPayee();
 
     QList<int> possibleAmounts() const;
+    std::tuple<qsizetype, bool, bool> evidenceForAmount(int column) const;
     QList<int> freeColumns(const Predicate &matches) const; ///< the matching columns without a role
     /// These skip a column that has a role, and respect isRepeatableRole().
     void assign(int column, ColumnRole role);

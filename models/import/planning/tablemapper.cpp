@@ -146,6 +146,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     m_result.isChanged = m_result.origin == Origin::Suggested || m_profile.columns != original.columns ||
                          m_profile.spendingSign != original.spendingSign ||
                          m_profile.invertsSigns != original.invertsSigns ||
+                         m_profile.mixesDecimalPoints != original.mixesDecimalPoints ||
                          m_profile.format.timeZone != original.format.timeZone ||
                          changes(original.format.dateOrder, m_profile.format.dateOrder) ||
                          changes(original.format.decimalPoint, m_profile.format.decimalPoint);
@@ -287,6 +288,15 @@ QString TableMapper::chosenNameOf(const ColumnRule &rule) const
     return fitTrackerName(name.trimmed());
 }
 
+/// Returns the name for a duration in the chosen destination.
+QString TableMapper::durationName() const
+{
+    const Tracker tracker =
+        findDestination(m_context.trackers, chosenNameOf({})).value_or(templateFor(m_options.templateId));
+    const auto field = std::ranges::find_if(tracker.fields, &TrackerField::isDuration);
+    return field == tracker.fields.end() ? tr("Duration") : field->name;
+}
+
 /// A unit in the cells or above the header is no guess, so it replaces that of a rule.
 void TableMapper::applyStatedUnits(ImportProfile &profile) const
 {
@@ -405,8 +415,23 @@ void TableMapper::chooseTracker(const QString &series)
     m_profile.importsNotes |= mapped->tracker.isJournal();
     const bool isApplied = m_result.origin == Origin::Given ||
                            (m_result.origin == Origin::Confirmed && (isConfirmed || mapped->isChosen));
-    if (!mapped->tracker.fields.isEmpty() && !isApplied)
-        m_openFieldKeys[series] = FieldMapper(m_columns, m_profile, series, mapped->tracker).suggest();
+    if (mapped->tracker.fields.isEmpty() || isApplied)
+        return;
+    m_openFieldKeys[series] = FieldMapper(m_columns, m_profile, series, mapped->tracker).suggest();
+    if (mapped->tracker.declaredSubject == Subject::Sleep)
+        dateByWaking();
+}
+
+/// Two nights can begin on one day, before and after a midnight, and would be added. Therefore, a night
+/// belongs to the day on which it ends.
+void TableMapper::dateByWaking()
+{
+    const ColumnRule *time = m_profile.find(ColumnRole::Time);
+    const auto isMorning = [](const ColumnSummary &column) { return column.isMostly(column.morningDates); };
+    const auto end = std::ranges::find_if(m_columns, isMorning);
+    if (time && time->group.isEmpty() && !isMorning(m_columns[time->column]) && end != m_columns.end() &&
+        m_columns[time->column].timedDates > 0)
+        ProfileEditor(m_table, m_columns, m_profile).setRole(int(end - m_columns.begin()), ColumnRole::Time);
 }
 
 /// Returns the open tracker, the tracker with the name of \p series, or a tracker for its first value.
@@ -514,15 +539,20 @@ void TableMapper::applyFieldChoice(const FieldChoice &choice)
                      ? rule.series
                      : series;
 
-    ProfileEditor editor(m_table, m_columns, m_profile);
+    const auto apply = [&](const QString &name, const TrackerField &field, bool addsColumns) {
+        ProfileEditor editor(m_table, m_columns, m_profile);
+        if (choice.isSpan && choice.columns.size() == 2)
+            editor.setSpan(name, field, choice.columns.first(), choice.columns.last().column);
+        else
+            editor.setField(name, field, choice.columns, addsColumns);
+    };
     for (const QStringList names = QStringList(series) + m_result.trackers.keys();
          const QString &name : names) {
         const Tracker tracker = m_result.trackers.value(name).tracker;
         for (const QList<TrackerField> fields = tracker.visibleFields(); const TrackerField &field : fields) {
             if (foldCase(field.name) != foldCase(choice.field) && field.key != choice.field)
                 continue;
-            editor.setField(name, field, choice.columns,
-                            tracker.aggregationOf(field) != TrackerKind::Measurement);
+            apply(name, field, tracker.aggregationOf(field) != TrackerKind::Measurement);
             m_openFieldKeys[name].removeAll(field.key);
             return;
         }
@@ -534,7 +564,7 @@ void TableMapper::applyFieldChoice(const FieldChoice &choice)
             m_result.trackers.insert(choice.field, m_result.trackers.take(series));
         series = choice.field;
     }
-    editor.setField(series, {{}, choice.field}, choice.columns, column >= 0 && m_columns[column].isMoney());
+    apply(series, {{}, choice.field}, column >= 0 && m_columns[column].isMoney());
 }
 
 /// Columns that the user has declared as outgoing and incoming money fill the field for spending.
@@ -613,7 +643,8 @@ void TableMapper::askAboutColumns(const ImportTable &described)
         }
     }
     if (!m_result.isUsable)
-        ask(ImportQuestion{ImportQuestion::Topic::ValueColumn, tr("No column with values was found.")});
+        ask(ImportQuestion{ImportQuestion::Topic::ValueColumn, tr("No column with values was found."),
+                           spanAnswers(durationName(), m_columns, described, m_index)});
 
     const bool isComplete = m_result.origin == Origin::Given ||
                             (m_result.origin == Origin::Confirmed && m_profile.name.isEmpty());
@@ -646,6 +677,8 @@ void TableMapper::completeForFile()
         chosen.decimalPoint = chosen.decimalPoint ? chosen.decimalPoint : m_profile.format.decimalPoint;
     }
     m_profile.year = m_options.year;
+    if (m_options.mixesDecimalPoints)
+        m_profile.mixesDecimalPoints = m_options.mixesDecimalPoints;
     ask(detectNotation(m_table, m_columns, chosen, m_context.today, m_profile));
     m_result.ownFilters = m_profile.filters;
     m_profile.filters += findOtherRows(m_table, m_columns, m_profile);
@@ -666,7 +699,17 @@ void TableMapper::addNotices(const ImportTable &described)
         ignored = ignored.first(maxListedColumns) << u"…"_s;
     if (!ignored.isEmpty())
         m_result.notices += tr("These columns are not imported: %1.").arg(ignored.join(", "_L1));
+    for (const auto &[column, choice] : std::as_const(m_result.choices).asKeyValueRange()) {
+        if ((choice.unit || choice.kind || choice.scale) && !isValueRole(described.roles.value(column)))
+            m_result.notices +=
+                tr("The settings for the column “%1” have no effect, because it fills no field.")
+                    .arg(described.titleOf(column));
+    }
     for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
+        if (isValueRole(rule.role) && rule.until >= 0)
+            m_result.notices +=
+                tr("“%1” is the time from the column “%2” to the column “%3”.")
+                    .arg(rule.field, described.titleOf(rule.column), described.titleOf(rule.until));
         if (isValueRole(rule.role) && !rule.priceOf.isEmpty())
             m_result.notices += tr("“%1” is the product of the columns “%2” and “%3”.")
                                     .arg(rule.field, described.titleOf(rule.column), rule.priceOf);

@@ -61,11 +61,13 @@ private:
     bool bindConfirmed();
     std::optional<ImportProfile> withDestinations(const ConfirmedProfile &confirmed) const;
     QString chosenNameOf(const ColumnRule &rule) const;
+    QString durationName() const;
     void applyStatedUnits(ImportProfile &profile) const;
     void reviewSavedUnits();
     void reviewSavedSigns();
     void arrangeSeries();
     void chooseTracker(const QString &series);
+    void dateByWaking();
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();
     void applyFieldChoice(const FieldChoice &choice);

@@ -57,6 +57,7 @@ private:
         member(u"match"_s, profile.match);
         member(u"file"_s, profile.fileName);
         describe(profile.format);
+        member(u"mixesDecimals"_s, profile.mixesDecimalPoints);
         member(u"inheritsDate"_s, profile.inheritsDate);
         member(u"passesMidnight"_s, profile.passesMidnight);
         member(u"importsNotes"_s, profile.importsNotes);
@@ -118,6 +119,9 @@ private:
         choice(u"kind"_s, rule.kind, kinds);
         member(u"scale"_s, rule.scale);
         member(u"priceOf"_s, rule.priceOf);
+        int until = rule.until + 1;
+        member(u"until"_s, until);
+        rule.until = until - 1;
         member(u"part"_s, rule.part);
         choice(u"durations"_s, rule.durationUnit, {{{}, {}}, {u"h"_s, u"h"_s}, {u"min"_s, u"min"_s}});
         if (rule.headers.isEmpty() && rule.column < 0)

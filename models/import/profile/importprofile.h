@@ -34,6 +34,8 @@ struct ColumnRule
     /// The header of a quantity, if the numbers are prices for one unit of it. The value is then their
     /// product, with two decimal places.
     QString priceOf = {};
+    /// The column with the end of a duration, from 0, if the cells are its start. Otherwise, it is -1.
+    int until = -1;
     int part = 0;              ///< from 1, the position in a cell such as `124/81`; 0 for the whole cell
     QString durationUnit = {}; ///< `h` or `min` if cells such as `7:30` are durations that start with it
     bool hasWords = false;     ///< a word that `words` lacks is a question instead of an invalid cell
@@ -71,8 +73,11 @@ struct ImportProfile
     QStringList match = {}; ///< a table needs all these columns
     QString fileName = {};  ///< if set, a wildcard pattern for Table::fileName
     CsvFormat format = {};
-    int year = 0;              ///< see ImportOptions::year; applies to one file, and is not part of the JSON
-    bool inheritsDate = false; ///< a row without a date has the date of the row above
+    int year = 0; ///< see ImportOptions::year; applies to one file, and is not part of the JSON
+    /// If true, a value that is invalid with the decimal point of `format` is read with the other one. If it
+    /// is unset, such a value is a question.
+    std::optional<bool> mixesDecimalPoints = {};
+    bool inheritsDate = false;   ///< a row without a date has the date of the row above
     bool passesMidnight = false; ///< such a row belongs to the next day if it is early and follows a late one
     bool importsNotes = false;   ///< a row with a note but no value is an entry
     bool usesLocalOffset = false; ///< the offsets in the file are not those of the user's clock at the time

@@ -208,6 +208,8 @@ void ProfileReader::readRow(qint32 index)
             error = m_parser.readTexts(row, layout, texts);
         if (error && error->rule->hasWords && !hasDigit(row.cell(error->rule->column)))
             askForWord(row, *error->rule);
+        if (error && isValueRole(error->rule->role) && !m_profile.mixesDecimalPoints.has_value())
+            askAboutDecimalPoint(row.cell(error->rule->column), row.line);
         if (error)
             return skip(row, error->reason, error->rule->column);
     }
@@ -432,6 +434,18 @@ void ProfileReader::rejectMisplacedSeparators()
                 reject(row, SkipReason::InvalidValue, rule.column);
         }
     }
+}
+
+/// Asks if the invalid \p cell is a number with the other decimal separator.
+void ProfileReader::askAboutDecimalPoint(QStringView cell, qint64 line)
+{
+    if (m_parser.parseWithOtherPoint(cell))
+        m_report->ask({ImportQuestion::Topic::DecimalPoint,
+                       tr("The number “%1” in line %2 has another decimal separator than most of the file.")
+                           .arg(cell, QString::number(line)),
+                       {{tr("Read Both Separators"), u"other-decimal"_s, u"read"_s},
+                        {tr("Skip These Rows"), u"other-decimal"_s, u"skip"_s}},
+                       m_index});
 }
 
 /// Takes the signs of the first value from the balance, or verifies the amounts against it.

@@ -125,6 +125,7 @@ private:
     CellValues valuesOf(const RowEntry &entry, const CsvRow &row) const;
     void askForWord(const CsvRow &row, const ColumnRule &rule);
     void resolveRepeatedHours();
+    void askAboutDecimalPoint(QStringView cell, qint64 line);
     void applyBalance(bool skipsMismatches);
     void askAboutBalance(const QList<BalanceRow> &rows, const QList<RowEntry *> &entries, bool isNewestFirst);
     void rejectMisplacedSeparators();

@@ -7,6 +7,7 @@
 #include "sync/internal/text.h"
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace daybook {
 
@@ -26,6 +27,31 @@ Result<Decimal> costOf(Decimal quantity, Decimal price)
     constexpr int fractionDigits = 2;
     return Decimal::fromJsonNumber(
         (Rational(quantity) * Rational(price)).toString(fractionDigits).toStdString());
+}
+
+/// Returns the time from the cell \p start to the cell \p end. Without dates, it is less than a day.
+std::optional<Milliseconds> timeBetween(QStringView start, QStringView end, const CsvFormat &format)
+{
+    const auto from = ParsedDateTime::parse(start);
+    const auto to = ParsedDateTime::parse(end);
+    if (!from || !to || !from->timeOfDay || !to->timeOfDay)
+        return {};
+    if (!from->hasDate || !to->hasDate)
+        return (*to->timeOfDay - *from->timeOfDay + 24h) % 24h;
+    const auto instantOf = [&format](const ParsedDateTime &time) {
+        QTimeZone zone =
+            format.timeZone.isEmpty() ? QTimeZone::systemTimeZone() : parseTimeZoneName(format.timeZone);
+        if (time.utcOffset)
+            zone = QTimeZone(int(std::chrono::seconds(*time.utcOffset).count()));
+        const QDate date = time.date(format.dateOrder.value_or(DateOrder::YearFirst));
+        return QDateTime(date.addDays(*time.timeOfDay / 24h),
+                         QTime(0, 0).addMSecs(int(time.timeOfDay->count())), zone);
+    };
+    const QDateTime first = instantOf(*from);
+    const QDateTime last = instantOf(*to);
+    if (!first.isValid() || !last.isValid() || last < first)
+        return {};
+    return Milliseconds(first.msecsTo(last));
 }
 
 /// Returns the value of the cell \p text, which parseDuration() has read as \p duration.
@@ -110,6 +136,15 @@ bool RowParser::isMalformed(const CsvRow &row) const
            });
 }
 
+std::optional<NumberCell> RowParser::parseWithOtherPoint(QStringView text) const
+{
+    auto quantity = parseQuantity(text, m_decimalPoint == u'.' ? u',' : u'.');
+    if (!quantity || quantity->fractionDigits < 1 || quantity->fractionDigits > 2 ||
+        parseQuantity(text, m_decimalPoint))
+        return {};
+    return quantity;
+}
+
 /// Returns false if the cell is invalid.
 bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::optional<CellValue> &value) const
 {
@@ -125,6 +160,11 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
     value.reset();
     if ((!rule.words.isEmpty() && lookUp(row.cell(rule.column).toString())) || text.isEmpty())
         return true;
+    if (rule.until >= 0) {
+        if (const auto span = timeBetween(text, row.cell(rule.until), m_profile.format))
+            value = durationCellValue(*span, {}, rule);
+        return value.has_value();
+    }
     if (const auto duration = rule.durationUnit.isEmpty() ? std::nullopt : parseDuration(text)) {
         value = durationCellValue(*duration, text, rule);
         return true;
@@ -135,7 +175,9 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
             return !parts.isEmpty();
         text = parts[rule.part - 1];
     }
-    const auto quantity = parseQuantity(text, m_decimalPoint);
+    auto quantity = parseQuantity(text, m_decimalPoint);
+    if (!quantity && m_profile.mixesDecimalPoints == true)
+        quantity = parseWithOtherPoint(text);
     if (!quantity)
         return false;
     if (!rule.words.isEmpty() && lookUp(quantity->value.toString())) // "-1" also matches "-1.0".

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/table.h"
 #include "models/import/profile/importprofile.h"
 
@@ -57,6 +58,9 @@ public:
                                         CellValues &values) const;
     /// Sets the note, the payee and the additional fields in \p fields.
     std::optional<CellError> readTexts(const CsvRow &row, const EntryLayout &layout, Fields &fields) const;
+    /// Returns the number in \p text if only the other decimal separator can read it, and it has one or two
+    /// decimal places. Three digits can be a group.
+    std::optional<NumberCell> parseWithOtherPoint(QStringView text) const;
 
 private:
     bool readValue(const CsvRow &row, const ColumnRule &rule, std::optional<CellValue> &value) const;

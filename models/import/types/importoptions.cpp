@@ -114,7 +114,8 @@ Result<void> setField(ImportOptions &options, const QString &text)
     if (choice.field.isEmpty())
         return unexpected(u"the name of a field, '=' and the number of a column"_s, text);
     const QString list = text.section(u'=', -1);
-    for (const QStringList items = list == u"none" ? QStringList() : list.split(u',');
+    choice.isSpan = list.count(u'-') == 1;
+    for (const QStringList items = list == u"none" ? QStringList() : list.split(choice.isSpan ? u'-' : u',');
          const QString &item : items) {
         TRY_ASSIGN(const ColumnIndex index, parseColumn(item));
         removeFromFields(options, index);
@@ -285,6 +286,9 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
     if (name == u"signs") {
         TRY_ASSIGN(const size_t index, indexOfChoice({u"reverse"_s, u"keep"_s}, value));
         invertsSigns = index == 0;
+    } else if (name == u"other-decimal") {
+        TRY_ASSIGN(const size_t index, indexOfChoice({u"read"_s, u"skip"_s}, value));
+        mixesDecimalPoints = index == 0;
     } else if (name == u"tracker") {
         tracker = value;
     } else if (name == u"table") {

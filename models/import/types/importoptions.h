@@ -103,6 +103,7 @@ struct FieldChoice
 {
     QString field;                   ///< the name of a field of the destination, or of a new field
     QList<ColumnIndex> columns = {}; ///< of one table; empty if the field gets no values
+    bool isSpan = false;             ///< the two columns are the start and the end of a duration
 
     bool operator==(const FieldChoice &) const = default;
 };
@@ -122,7 +123,8 @@ struct ImportOptions
     /// If true, all values get the opposite sign, and if false, they keep it. If unset, amounts follow the
     /// TrackerField::spendingSign of their destination.
     std::optional<bool> invertsSigns = {};
-    QString tracker = {};                 ///< the name of the tracker for all entries
+    std::optional<bool> mixesDecimalPoints = {}; ///< see ImportProfile::mixesDecimalPoints
+    QString tracker = {};                        ///< the name of the tracker for all entries
     QString templateId = {};              ///< the TrackerTemplate for `tracker`, if that does not exist
     RecordId preferredTrackerId = {};     ///< this tracker receives each series that fits it
     QMap<QString, QString> trackers = {}; ///< names of trackers, by ImportSeries::name

@@ -158,7 +158,7 @@ struct ImportQuestion
 
     Topic topic = Topic::Encoding;
     QString text;                     ///< translated sentences that describe the problem
-    QList<ImportAnswer> answers = {}; ///< empty for TimeColumn and ValueColumn
+    QList<ImportAnswer> answers = {}; ///< can be empty
     int table = 0;
 };
 
