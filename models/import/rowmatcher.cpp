@@ -33,12 +33,6 @@ bool isSameTime(const EntryTime &a, const EntryTime &b)
     return floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant);
 }
 
-/// Returns true if a user may have typed the measurement of \p row at the time \p typed.
-bool isWithinTypingTime(const EntryTime &row, const EntryTime &typed)
-{
-    return row.time() && typed.time() && abs(row.time()->instant - typed.time()->instant) <= 1h;
-}
-
 /// Returns true if \p a and \p b are equal to three decimal places of the display unit. \p field can be null.
 bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b)
 {
@@ -85,6 +79,22 @@ struct ValueComparison
 
     bool agree() const { return hasEqual && !hasDifferent; }
 };
+
+/// Returns true if \p entry, which has the date of \p row, may record the same event at another time.
+bool isSameEvent(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
+{
+    // Two records of a night are never equal, but they would be added. A nap is much shorter.
+    if (tracker.subject() == Subject::Sleep) {
+        const TrackerField &field = tracker.fields.first();
+        const auto a = field.toDisplay(row.value(field.key));
+        const auto b = field.toDisplay(entry.value(field.key));
+        return a && b && std::max(*a, *b) * Rational(2) <= std::min(*a, *b) * Rational(3);
+    }
+    const auto &first = row.recordedAt.time();
+    const auto &second = entry.recordedAt.time();
+    return first && second && abs(first->instant - second->instant) <= 1h &&
+           ValueComparison(tracker, row, entry).agree();
+}
 
 /// Returns \p stored with the values of \p row. Unless it is a typed entry that has been paired with a row,
 /// it also gets the time and the texts that \p row has.
@@ -562,14 +572,13 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
     // The keys are true and a minute, or false and a day.
     QMultiHash<std::pair<bool, qint64>, const Candidate *> byTime;
     QMultiHash<QDate, const Candidate *> timedByDay;
-    QMultiHash<QDate, const Candidate *> typedByDay; // Measurements with a time.
+
     for (const Candidate &candidate : candidates) {
         const EntryTime &time = candidate.entry.recordedAt;
         byTime.insert(slotOf(time), &candidate);
         if (time.time())
             timedByDay.insert(time.date(), &candidate);
-        if (time.time() && !isAmount && !candidate.isRevision && !candidate.id.isDerived())
-            typedByDay.insert(time.date(), &candidate);
+
         if (const QDate booked = candidate.entry.bookingDate; booked.isValid() && booked != time.date())
             byTime.insert(slotOf(booked), &candidate);
     }
@@ -578,7 +587,7 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
     for (qsizetype i = 0; i < entryCount() && !candidates.isEmpty(); ++i) {
         const EntryTime time = rowAt(i).entry->recordedAt();
         if (!isInTracker(i) || !(byTime.contains(slotOf(time)) || byTime.contains(slotOf(time.date())) ||
-                                 (time.time() ? typedByDay : timedByDay).contains(time.date())))
+                                 (!time.time() && timedByDay.contains(time.date()))))
             continue;
         rowsByTime.insert(slotOf(time), i);
         if (m_outcomes[i] == Outcome::New)
@@ -586,8 +595,8 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
     }
 
     // An entry goes to the row that resembles it most.
-    enum Resemblance { Same, SameValues, SameText, SameTime, TypedLater };
-    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime, TypedLater}) {
+    enum Resemblance { Same, SameValues, SameText, SameTime };
+    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
         for (const qsizetype i : std::as_const(rows)) {
             TRY(progress.check());
             if (m_outcomes[i] != Outcome::New)
@@ -599,13 +608,7 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                                    !rowAt(i).part->reader->table().account.isEmpty();
             const auto sameDay =
                 time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date());
-            QList<const Candidate *> near = byTime.values(slotOf(time)) + sameDay;
-            if (resemblance == TypedLater) {
-                near = typedByDay.values(time.date());
-                near.removeIf([&time](const Candidate *other) {
-                    return !isWithinTypingTime(time, other->entry.recordedAt);
-                });
-            }
+            const QList<const Candidate *> near = byTime.values(slotOf(time)) + sameDay;
             const bool isNamedByFile = rowAt(i).part->reader->series()[rowAt(i).entry->series].isNamedByFile;
             const auto isAtTime = [&time](const Candidate *other) {
                 return !other->isRevision && isSameTime(time, other->entry.recordedAt);
@@ -668,7 +671,34 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                 rowsByTime.insert(slotOf(time), i);
         }
     }
+    if (!isAmount)
+        matchEvents(tracker, candidates);
     return {};
+}
+
+/// Matches the remaining rows with the \p candidates that isSameEvent() accepts.
+void RowMatcher::matchEvents(const Tracker &tracker, const QList<Candidate> &candidates)
+{
+    QMultiHash<QDate, const Candidate *> byDay;
+    for (const Candidate &candidate : candidates) {
+        const bool isComparable = !candidate.id.isDerived() || tracker.subject() == Subject::Sleep;
+        if (isComparable && !candidate.isRevision && !m_matchedIds.contains(candidate.id))
+            byDay.insert(candidate.entry.recordedAt.date(), &candidate);
+    }
+    for (const QList<qsizetype> rows = newRowsOf(tracker.id); const qsizetype i : rows) {
+        const QDate day = rowAt(i).entry->recordedAt().date();
+        if (!byDay.contains(day))
+            continue;
+        const EntryFields row = draftAt(i);
+        const QList<const Candidate *> sameDay = byDay.values(day);
+        const auto found = std::ranges::find_if(
+            sameDay, [&](const Candidate *other) { return isSameEvent(tracker, row, other->entry); });
+        if (found == sameDay.end())
+            continue;
+        m_outcomes[i] = Outcome::Existing;
+        resolveSimilar(i, row, **found);
+        byDay.remove(day, *found);
+    }
 }
 
 void RowMatcher::resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate)

@@ -65,6 +65,7 @@ private:
     Result<void> matchPairs(const RecordId &trackerId);
     Result<void> addPair(qsizetype index, const Entry &other);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
+    void matchEvents(const Tracker &tracker, const QList<Candidate> &candidates);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
     void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
     Result<void> learnLabels(const Tracker &tracker);

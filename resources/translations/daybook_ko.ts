@@ -1454,6 +1454,10 @@
         <source>No column has values that suit “%1” in “%2”.</source>
         <translation>“%2”의 “%1”에 맞는 값이 있는 열이 없습니다.</translation>
     </message>
+    <message>
+        <source>From “%1” to “%2”</source>
+        <translation>“%1”부터 “%2”까지</translation>
+    </message>
 </context>
 <context>
     <name>FieldTitle</name>
@@ -3265,6 +3269,18 @@
         <source>A time after midnight that follows an evening is read as the next day.</source>
         <translation>저녁 기록 다음에 오는 자정 이후의 시각은 다음 날로 읽습니다.</translation>
     </message>
+    <message>
+        <source>The number “%1” in line %2 has another decimal separator than most of the file.</source>
+        <translation>%2번째 줄의 숫자 “%1”은(는) 파일의 다른 숫자와 소수 구분 기호가 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Read Both Separators</source>
+        <translation>두 구분 기호 모두 읽기</translation>
+    </message>
+    <message>
+        <source>Subtract “%1”</source>
+        <translation>“%1” 빼기</translation>
+    </message>
 </context>
 <context>
     <name>ProfileSuggester</name>
@@ -3488,6 +3504,10 @@
         <source>Two values</source>
         <translation>별개의 두 값</translation>
     </message>
+    <message>
+        <source>Which column has the amounts?</source>
+        <translation>금액은 어느 열에 있습니까?</translation>
+    </message>
 </context>
 <context>
     <name>RoleTitles</name>
@@ -3595,10 +3615,6 @@
         <translation>%1행은 “%2”이고, “%3”에는 이미 “%4”이(가) 있습니다.</translation>
     </message>
     <message>
-        <source>The tracker “%1” already has nearly all values of “%2”.</source>
-        <translation>트래커 “%1”에 “%2”의 값이 이미 거의 모두 있습니다.</translation>
-    </message>
-    <message>
         <source>Import Anyway</source>
         <translation>그래도 가져오기</translation>
     </message>
@@ -3649,6 +3665,10 @@
     <message>
         <source>Rows that keep the label of the file, although their payee had another label last time: %L1. To use your own labels, do not import the column of labels.</source>
         <translation>거래처의 지난번 라벨과 다르지만 파일의 라벨을 유지하는 행: %L1개. 직접 지정한 라벨을 사용하려면 라벨 열을 가져오지 마세요.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” already has many values of “%2”.</source>
+        <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -4334,6 +4354,22 @@
     <message>
         <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
         <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>The settings for the column “%1” have no effect, because it fills no field.</source>
+        <translation>“%1” 열은 어떤 필드도 채우지 않으므로 이 열의 설정은 적용되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” is the time from the column “%2” to the column “%3”.</source>
+        <translation>“%1”은(는) “%2” 열부터 “%3” 열까지의 시간입니다.</translation>
+    </message>
+    <message>
+        <source>“%1” is the product of the columns “%2” and “%3”.</source>
+        <translation>“%1”은(는) “%2” 열과 “%3” 열의 곱입니다.</translation>
     </message>
 </context>
 <context>

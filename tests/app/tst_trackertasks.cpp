@@ -425,6 +425,18 @@ private Q_SLOTS:
         QCOMPARE(labels(), u"Food,Food,Party,Gift,"_s);
         QVERIFY(store.undo());
         QCOMPARE(labels(), u"Food,,Party,Gift,"_s);
+
+        // The selection has several payments to one payee.
+        QVERIFY(store.setLabel({ids[0], ids[2]}, {}));
+        m_home->driver().selectEntries({ids[0], ids[1]});
+        m_home->driver().trigger("changeLabelAction");
+        dialog = m_home->driver().dialog<QDialog>("bulkEditDialog");
+        QVERIFY(dialog);
+        childNamed<QLineEdit>(*dialog, "textEdit")->setText(u"Bread"_s);
+        WindowDriver::click(*dialog, "acceptButton");
+        WAIT_VERIFY(labelAllButton() != nullptr);
+        labelAllButton()->click();
+        QCOMPARE(labels(), u"Bread,Bread,Bread,Gift,"_s);
     }
 
     void meterReplacementKeepsConsumptionPerMonth()

@@ -134,6 +134,17 @@ public:
         table().selectRowInPlace(row);
     }
 
+    void selectEntries(const QList<RecordId> &ids) const
+    {
+        selectEntry(ids.first());
+        for (const RecordId &id : ids) {
+            int row = -1;
+            WAIT_VERIFY((row = upToDateRow(id)) >= 0);
+            table().selectionModel()->select(table().model()->index(row, 0),
+                                             QItemSelectionModel::Select | QItemSelectionModel::Rows);
+        }
+    }
+
     /// Waits for the entry, then changes it in the editor. The editor stays open if saving fails.
     void editEntry(const RecordId &id, const QString &value, const QString &note) const
     {

@@ -51,8 +51,7 @@ private Q_SLOTS:
         row("the number of the card is no amount", R"x(
             file 1.csv: 2026-01-17,DEBIT,4711,Phone,30.00|2026-01-18,DEBIT,4711,Parking,4.60|2026-01-19,CREDIT,4712,Shoes returned,-20.00
             file 2.csv: 2026-01-17,DEBIT,4711,Phone,30|2026-01-18,DEBIT,4711,Parking,4|2026-01-19,CREDIT,4712,Shoes returned,20
-            A: import FOLDER/1.csv --template money --accept => Add --field Amount=3 .* --field Amount=5
-            A: import FOLDER/1.csv --template money --accept --field Amount=5 --set signs=keep --set received=refund
+            A: import FOLDER/1.csv --template money --accept --set signs=keep --set received=refund
             A: stats Money --json => "spending": 14.6,
             B: import FOLDER/2.csv --template money --accept => Which column has the amounts.*--role 3=ignore,5=value
             B: import FOLDER/2.csv --template money --accept --role 3=ignore,5=value --set received=refund
@@ -291,6 +290,14 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --accept => resemble an existing entry: 1\.
             A: import FOLDER/1.csv --accept --similar update => added: 2, changed: 1,
             A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
+        row("a typed night and the record of a band", R"x(
+            file 1.csv: End,Asleep (min)|2026-02-14 06:50,443|2026-02-14 15:00,40|2026-02-15 07:00,480
+            B: tracker add Sleep --template sleep
+            B: add 7:00 --tracker Sleep --at 2026-02-14
+            B: import FOLDER/1.csv --tracker Sleep --accept => resemble an existing entry: 1\.
+            B: import FOLDER/1.csv --tracker Sleep --accept --similar update => added: 2, changed: 1,
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
+            B: stats Sleep => overall 2 8:01:30 )x");
         row("two devices assume different currencies", R"x(
             sign in B
             AB: import SAMPLES/again-first.csv --accept

@@ -179,10 +179,8 @@ private:
     {
         const ColumnRole role = *m_detector.roles()[column];
         const bool isFirst = column == m_values.first();
-        const bool isBooked = isFirst && (m_detector.roles().contains(ColumnRole::Balance) ||
-                                          m_detector.roles().contains(ColumnRole::Direction));
         QList<ColumnRule> rules = suggestRules(m_table, m_columns, column, role);
-        if (isBooked) {
+        if (isFirst && role == ColumnRole::Value && m_detector.isStatement()) {
             describeAmount(rules.first(), m_columns[column]);
             rules.first().field = m_columns[column].name.name.isEmpty() ? tr("Amount") : rules.first().field;
         }

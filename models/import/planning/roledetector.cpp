@@ -53,9 +53,9 @@ bool hasMeasurements(const ColumnSummary &column)
     const bool isAccountNumber =
         column.texts.size() == 1 && column.fractions == 0 && column.maxLength >= 6 && column.filled > 1;
     const bool isPartOfTime =
-        column.isNamed({Term::Date, Term::SecondaryDate, Term::Year, Term::Month, Term::TimeOfDay}) &&
-        (column.isMostly(column.timesOfDay) ||
-         (!column.isNamed({Term::TimeOfDay}) && column.hasIntegersUpTo(2200)));
+        column.isMostly(column.timesOfDay)
+            ? column.isNamed({Term::Date, Term::SecondaryDate, Term::TimeOfDay})
+            : column.isNamed({Term::Date, Term::Year, Term::Month}) && column.hasIntegersUpTo(2200);
     const bool isUserNumber = column.isNamed({Term::Source}) && column.hasIntegersUpTo(10);
     return !column.isMostly(column.codes) && !isAccountNumber && !isPartOfTime && !isUserNumber;
 }
@@ -285,6 +285,7 @@ void RoleDetector::detectDirection()
         return column.isText() && !column.isNamed({Term::Note}) && (column.isMostly(count) || isNamed);
     };
     for (const QList<int> candidates = freeColumns(hasDirections); const int i : candidates) {
+        m_hasDirectionWords = true;
         if (isUnsigned || !isSignedAlready(amount, i))
             assign(i, ColumnRole::Direction);
     }
@@ -318,7 +319,8 @@ void RoleDetector::selectAmount()
         return;
     const int amount = candidates.first();
     const bool isBooked = m_roles.contains(Debit) || m_roles.contains(Balance);
-    const bool isSigned = m_roles.contains(Direction) || m_columns[amount].negatives > 0;
+    const bool isSigned =
+        m_hasDirectionWords || m_roles.contains(Direction) || m_columns[amount].negatives > 0;
     for (const QList<int> others = candidates.sliced(1); const int i : others) {
         const ColumnSummary &column = m_columns[i];
         if (m_roles[i] != Value)
@@ -430,11 +432,16 @@ void RoleDetector::detectPayee()
 
 // --- Roles -----------------------------------------------------------------------------------------------
 
+bool RoleDetector::isStatement() const
+{
+    return m_roles.contains(ColumnRole::Debit) || m_roles.contains(ColumnRole::Balance) ||
+           m_hasDirectionWords;
+}
+
 bool RoleDetector::hasMoney() const
 {
-    using enum ColumnRole;
-    return m_roles.contains(Debit) || m_roles.contains(Balance) || m_roles.contains(Direction) ||
-           std::ranges::any_of(columnsWith(Value), [this](int i) { return m_columns[i].isMoney(); });
+    return isStatement() ||
+           std::ranges::any_of(valueColumns(), [this](int i) { return m_columns[i].isMoney(); });
 }
 
 QList<int> RoleDetector::valueColumns() const

@@ -21,6 +21,7 @@ public:
     const QMap<int, ImportQuestion> &questions() const { return m_questions; }
     QList<int> columnsWith(std::optional<ColumnRole> role) const;
     QList<int> valueColumns() const; ///< the most suitable primary field first
+    bool isStatement() const;        ///< the first value is an amount of money, regardless of its name
     bool hasMoney() const;
 
 private:
@@ -58,6 +59,7 @@ private:
     const QList<ColumnSummary> &m_columns;
     QList<std::optional<ColumnRole>> m_roles;
     QMap<int, ImportQuestion> m_questions;
+    bool m_hasDirectionWords = false;
 };
 
 } // namespace daybook

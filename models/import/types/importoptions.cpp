@@ -85,10 +85,13 @@ Result<ColumnIndex> parseColumn(const QString &text)
 
 void removeFromFields(ImportOptions &options, ColumnIndex index)
 {
-    for (FieldChoice &choice : options.fields)
-        choice.columns.removeIf([index](ColumnIndex other) {
-            return other == index || ColumnIndex{other.table, other.column} == index;
-        });
+    const auto isRemoved = [index](ColumnIndex other) {
+        return other == index || ColumnIndex{other.table, other.column} == index;
+    };
+    for (FieldChoice &choice : options.fields) {
+        if (choice.columns.removeIf(isRemoved) > 0 && choice.isSpan)
+            choice.columns.clear(); // A start alone is no duration.
+    }
 }
 
 /// Applies a list such as `2=debit,3=credit`.
