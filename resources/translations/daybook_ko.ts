@@ -1455,8 +1455,8 @@
         <translation>“%2”의 “%1”에 맞는 값이 있는 열이 없습니다.</translation>
     </message>
     <message>
-        <source>From “%1” to “%2”</source>
-        <translation>“%1”부터 “%2”까지</translation>
+        <source>Time From “%1” to “%2”</source>
+        <translation>“%1”부터 “%2”까지의 시간</translation>
     </message>
 </context>
 <context>
@@ -7765,6 +7765,10 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>%1 in %2</source>
         <translation>%2의 %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1부터 %2까지</translation>
     </message>
 </context>
 <context>

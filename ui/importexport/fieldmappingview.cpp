@@ -141,10 +141,13 @@ void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField
         name->setCursorPosition(0);
         setControl(item, FieldColumn, name, u"fieldEdit"_s);
         onEdited(name, [this, field](const QString &text) {
-            Q_EMIT optionChosen(u"field"_s, text + u'=' + columnList(field.columns));
+            const QString end = field.until ? u'-' + field.until->toString() : QString();
+            Q_EMIT optionChosen(u"field"_s, text + u'=' + columnList(field.columns) + end);
         });
     }
     const auto chooseSource = [this, field](const QList<ColumnIndex> &chosen) {
+        if (field.until && chosen == field.columns)
+            return;
         if (!chosen.isEmpty())
             Q_EMIT optionChosen(u"field"_s, field.name + u'=' + columnList(chosen));
         else if (field.columns.isEmpty() || field.columns.first().part > 0)
@@ -152,8 +155,11 @@ void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField
         else
             Q_EMIT optionChosen(u"role"_s, columnList(field.columns, u"=ignore"_s));
     };
-    setControl(item, SourceColumn, createSourceComboBox(series.table, field.columns, true, chooseSource),
-               u"sourceCombo"_s);
+    QComboBox *source = createSourceComboBox(series.table, field.columns, !field.until, chooseSource);
+    if (field.until)
+        source->setItemText(source->currentIndex(),
+                            tr("%1 to %2").arg(source->currentText(), titleOf(*field.until)));
+    setControl(item, SourceColumn, source, u"sourceCombo"_s);
     if (field.columns.isEmpty())
         return;
 

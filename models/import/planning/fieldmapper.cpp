@@ -32,7 +32,7 @@ QList<ImportAnswer> spanAnswers(const QString &field, const QList<ColumnSummary>
         };
         if (areMostly(&ColumnSummary::timedDates) || areMostly(&ColumnSummary::timesOfDay))
             answers.append(
-                {FieldMapper::tr("From “%1” to “%2”").arg(table.titleOf(start), table.titleOf(end)),
+                {FieldMapper::tr("Time From “%1” to “%2”").arg(table.titleOf(start), table.titleOf(end)),
                  u"field"_s,
                  u"%1=%2-%3"_s.arg(field, ColumnIndex{index, start}.toString(),
                                    ColumnIndex{index, end}.toString())});

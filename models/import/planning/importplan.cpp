@@ -438,6 +438,8 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
             return rule.series == first.series && rule.field == first.field;
         });
         own.unit = values.unit.isEmpty() && !values.isDuration ? field.displayUnit() : values.unit;
+        if (first.until >= 0)
+            own.until = ColumnIndex{described.table, first.until};
         own.isNew = target->isNew;
         int spendingSign = field.spendingSign * target->sign;
         if (spendingSign == 0 && position == 0 && !profile.invertsSigns)

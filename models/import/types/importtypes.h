@@ -91,8 +91,9 @@ struct ImportField
     QList<ColumnIndex> columns = {}; ///< empty if the field gets no values
     QString unit = {};               ///< of the numbers in the file
     TrackerKind kind = TrackerKind::Measurement;
-    bool isNew = false;  ///< the import adds the field to its tracker
-    QString effect = {}; ///< a translated summary of the values, such as "145 kWh used"
+    bool isNew = false;                    ///< the import adds the field to its tracker
+    QString effect = {};                   ///< a translated summary of the values, such as "145 kWh used"
+    std::optional<ColumnIndex> until = {}; ///< see ColumnRule::until
 
     bool operator==(const ImportField &) const = default;
 };

@@ -95,6 +95,18 @@ private Q_SLOTS:
         QVERIFY(std::ranges::none_of(m_requests, &ImportRequest::isAccepted));
     }
 
+    void renamedFieldKeepsEndOfItsDuration()
+    {
+        ImportReport span = report(1, 0);
+        span.series[0].fields[0].until = ColumnIndex{0, 0};
+        m_dialog->setReport(span);
+        auto *edit = childNamed<QLineEdit>(*m_dialog, "fieldEdit0");
+        edit->selectAll();
+        QTest::keyClicks(edit, u"Night"_s);
+        QTest::keyClick(edit, Qt::Key_Return);
+        QVERIFY((m_requests.last().options.fields == QList{FieldChoice{u"Night"_s, {{0, 1}, {0, 0}}, true}}));
+    }
+
     void mapsFieldsOfTemplate()
     {
         QComboBox *destinations = comboBox("destinationCombo");
