@@ -16,22 +16,53 @@ QDate bookingDayOf(const Entry &entry)
     return entry.fields.bookingDate.isValid() ? entry.fields.bookingDate : entry.fields.recordedAt.date();
 }
 
+/// Unlike payeeKey(), the result distinguishes the "BAKERY 0417" of a bank from the "Bakery" of a user.
+QString spellingOfPayee(const Entry &entry)
+{
+    return payeeOf(entry.fields).removeIf([](QChar c) { return c.isDigit(); });
+}
+
+qint64 outflowOf(const Tracker &tracker, const Entry &entry)
+{
+    return paymentOf(tracker, entry.fields).value_or(Payment()).outflow();
+}
+
+/// Returns true if half of the different amounts of \p entries or of \p rows are in a pair. A spreadsheet
+/// also has cash, and two cards can both pay for a daily coffee.
+bool isSameAccount(const Tracker &tracker, const QList<Entry> &entries, const QList<Entry> &rows)
+{
+    const auto amountCount = [&tracker](const QList<Entry> &payments) {
+        QSet<qint64> amounts;
+        for (const Entry &payment : payments)
+            amounts += outflowOf(tracker, payment);
+        return amounts.size();
+    };
+    QList<Entry> paired;
+    for (const QList<PaymentPair> pairs = matchImportedPayments(tracker, entries, rows);
+         const PaymentPair &pair : pairs)
+        paired += rows[pair.actual];
+    return !paired.isEmpty() && amountCount(paired) * 2 >= std::min(amountCount(entries), amountCount(rows));
+}
+
 /// Returns the \p entries whose date the bank may have changed. \p file then overlaps the earlier export, but
-/// has a new row with the same payee and amount.
+/// has a new row with the same payee and amount. A repeated payment can be from another card.
 QList<Entry> movedPayments(const Tracker &tracker, QList<Entry> entries, const NewRows &file)
 {
-    const auto keyOf = [&tracker](const Entry &entry) {
-        return std::pair(payeeKey(entry.fields),
-                         paymentOf(tracker, entry.fields).value_or(Payment()).outflow());
-    };
     if (file.firstKnownDay.isNull())
         return {};
-    QSet<std::pair<QString, qint64>> keys;
+    const auto keyOf = [&tracker](const Entry &entry) {
+        return std::pair(payeeKey(entry.fields), outflowOf(tracker, entry));
+    };
+    QSet<std::pair<QString, qint64>> rowKeys;
     for (const Entry &row : file.rows)
-        keys += keyOf(row);
+        rowKeys += keyOf(row);
+    QHash<std::pair<QString, qint64>, int> counts;
+    for (const Entry &entry : std::as_const(entries))
+        ++counts[keyOf(entry)];
     entries.removeIf([&](const Entry &entry) {
         const auto key = keyOf(entry);
-        return bookingDayOf(entry) <= file.firstKnownDay || key.first.isEmpty() || !keys.contains(key);
+        return bookingDayOf(entry) <= file.firstKnownDay || key.first.isEmpty() || !rowKeys.contains(key) ||
+               counts[key] > 1;
     });
     return entries;
 }
@@ -111,18 +142,16 @@ QList<Entry> repeatedImports(const Tracker &tracker, QList<Entry> entries, const
     };
     QList<Entry> inside = entries;
     inside.removeIf(isOutside);
-    // Some payments of two accounts are equal by chance, and a spreadsheet also has cash.
-    const qsizetype pairCount = matchImportedPayments(tracker, inside, file.rows).size();
-    if (pairCount * 3 <= std::min(inside.size(), file.rows.size()))
+    if (!isSameAccount(tracker, inside, file.rows))
         return movedPayments(tracker, inside, file);
     // Outside the file, an entry that is paired or has the text of a row is from an adjacent export.
     QSet<QString> payees;
     for (const Entry &row : file.rows)
-        payees += payeeOf(row.fields);
+        payees += spellingOfPayee(row);
     payees.remove({});
     entries.removeIf([&](const Entry &entry) {
         return isOutside(entry) &&
-               (!entry.fields.importedRow.isNull() || payees.contains(payeeOf(entry.fields)));
+               (!entry.fields.importedRow.isNull() || payees.contains(spellingOfPayee(entry)));
     });
     return entries;
 }

@@ -621,7 +621,10 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                        std::ranges::count_if(rowsByTime.values(slotOf(time)), isRowAtTime) == 1;
             };
             const auto found = std::ranges::find_if(near, [&](const Candidate *other) {
-                const bool isLeftToPairs = resemblance == SameValues && m_repeatedImports.contains(other->id);
+                const QDate booked = other->entry.bookingDate;
+                const bool hasOtherRow = booked.isValid() && booked != time.date();
+                const bool isLeftToPairs =
+                    resemblance == SameValues && (hasOtherRow || m_repeatedImports.contains(other->id));
                 if (m_matchedIds.contains(other->id) || isLeftToPairs ||
                     (other->isRevision && resemblance != Same))
                     return false;

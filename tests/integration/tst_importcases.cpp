@@ -269,6 +269,20 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --template money --accept
             B: import FOLDER/2.csv => added: 4, changed: 0,
             B: import FOLDER/card.csv --tracker Money --accept => added: 4, changed: 0,)x");
+        row("a spreadsheet lacks a coffee at the end of a statement", R"x(
+            file own.csv: Date,What,Cost|2026-01-20,Paint,-40|2026-01-30,Bakery,-7|2026-02-10,Fuel,-50
+            file 1.csv: Booked,Text,Amount|2026-01-10,BUS,-2|2026-01-22,HARDWARE,-40|2026-01-30,CAFE 0130,-3
+            file 2.csv: Booked,Text,Amount|2026-02-02,CAFE 0202,-3|2026-02-02,BAKERY 0202,-7|2026-02-12,STATION,-50
+            B: import FOLDER/own.csv --template money --accept
+            B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
+            B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 2,)x");
+        row("two cards pay for a daily coffee", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-02,CAFE,-3|2026-02-03,FUEL,-51|2026-02-04,CAFE,-3|2026-02-05,BOOKS,-14|2026-02-06,CAFE,-3|2026-02-08,CAFE,-3
+            file 2.csv: Day,Shop,Amount|2026-02-01,Bus,-2|2026-02-03,CAFE,-3|2026-02-05,CAFE,-3|2026-02-07,CAFE,-3|2026-02-09,Shoes,-70
+            file 3.csv: Day,Shop,Amount|2026-02-01,Bus,-2|2026-02-03,CAFE,-3|2026-02-05,CAFE,-3|2026-02-07,CAFE,-3|2026-02-09,Shoes,-70|2026-02-10,CAFE,-3|2026-02-11,Bus,-2|2026-02-12,Lunch,-9
+            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/2.csv --tracker Money --accept => added: 5, changed: 0,
+            B: import FOLDER/3.csv => added: 3, changed: 0,)x");
         row("a payment is typed after its booking", R"x(
             file 1.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-07,KIOSK,-2
             B: tracker add Home --template money
