@@ -28,9 +28,9 @@ Result<QList<Entry>> importedPayments(const EntryStore &store, const Tracker &tr
 /// The rows of a file for one tracker.
 struct NewRows
 {
-    QList<Entry> rows;   ///< whose ids the account does not know
+    QList<Entry> rows;   ///< some consecutive rows whose ids the account does not know
     DateRange days;      ///< of all rows
-    QDate firstKnownDay; ///< of the other rows; null if there are none
+    QDate firstKnownDay; ///< of the rows that the account knows; null if there are none
 };
 
 /// Returns those of the imported \p entries that \p file may repeat in another form, for

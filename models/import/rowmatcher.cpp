@@ -188,7 +188,7 @@ Result<void> RowMatcher::match(const Progress &progress)
     }
     const QList<RecordId> comparedIds = m_request.skipDuplicates ? trackerIds : QList<RecordId>();
     for (const RecordId &id : comparedIds) {
-        TRY(findRepeatedImports(id));
+        TRY(findRepeatedImports(id, progress));
         if (m_plan.tracker(id).stored.latestEntryAt)
             TRY(matchContents(id, progress));
         if (m_plan.tracker(id).stored.record)
@@ -471,7 +471,7 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &
     return candidates;
 }
 
-Result<void> RowMatcher::findRepeatedImports(const RecordId &trackerId)
+Result<void> RowMatcher::findRepeatedImports(const RecordId &trackerId, const Progress &progress)
 {
     m_repeatedImports.clear();
     const Tracker &tracker = m_plan.tracker(trackerId);
@@ -487,12 +487,23 @@ Result<void> RowMatcher::findRepeatedImports(const RecordId &trackerId)
         if (m_outcomes[i] == Outcome::Existing && (file.firstKnownDay.isNull() || day < file.firstKnownDay))
             file.firstKnownDay = day;
     }
-    TRY_ASSIGN(const QList<Entry> imported, importedPayments(m_store, tracker, file.days, m_matchedIds));
-    if (imported.isEmpty())
-        return {};
-    file.rows = entriesOf(newRowsOf(trackerId));
-    for (const QList<Entry> entries = repeatedImports(tracker, imported, file); const Entry &entry : entries)
-        m_repeatedImports.insert(entry.id, entry);
+    QList<qsizetype> rows = newRowsOf(trackerId);
+    const auto dayAt = [this](qsizetype i) { return rowAt(i).entry->recordedAt().date(); };
+    std::ranges::stable_sort(rows, {}, dayAt);
+    constexpr qsizetype batchSize = 2000; // Limits the memory for a long file.
+    for (qsizetype start = 0; start < rows.size(); start += batchSize) {
+        TRY(progress.check());
+        const QList<qsizetype> batch = rows.mid(start, batchSize);
+        TRY_ASSIGN(
+            const QList<Entry> imported,
+            importedPayments(m_store, tracker, {dayAt(batch.first()), dayAt(batch.last())}, m_matchedIds));
+        if (imported.isEmpty())
+            continue;
+        file.rows = entriesOf(batch);
+        for (const QList<Entry> entries = repeatedImports(tracker, imported, file);
+             const Entry &entry : entries)
+            m_repeatedImports.insert(entry.id, entry);
+    }
     return {};
 }
 

@@ -61,7 +61,7 @@ private:
     Result<void> matchIds(const Progress &progress);
     void rejectInvalidValues();
     Result<void> compareKnownRow(qsizetype index, const RecordId &id);
-    Result<void> findRepeatedImports(const RecordId &trackerId);
+    Result<void> findRepeatedImports(const RecordId &trackerId, const Progress &progress);
     Result<void> matchPairs(const RecordId &trackerId);
     Result<void> addPair(qsizetype index, const Entry &other);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
