@@ -157,6 +157,8 @@ Result<int> parsePositive(const QString &text)
 
 Option Option::required(bool isRequired) const { return Option(m_option->required(isRequired)); }
 
+Option Option::inOrder() const { return Option(m_option->trigger_on_parse()); }
+
 Option Option::needs(Option other) const { return Option(m_option->needs(other.m_option)); }
 
 Option Option::excludes(Option other) const { return Option(m_option->excludes(other.m_option)); }

@@ -77,6 +77,8 @@ public:
     Option required(bool isRequired = true) const;
     Option needs(Option other) const;
     Option excludes(Option other) const;
+    /// Handles each occurrence as it is read, so that it can override an earlier option with another name.
+    Option inOrder() const;
 
 private:
     CLI::Option *m_option;

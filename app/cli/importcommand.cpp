@@ -437,10 +437,12 @@ void addImportCommand(Command parent)
         .required();
     addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
     for (const auto &[name, valueName, help] : settingOptions)
-        command.addHandledOption("--" + std::string(name), valueName, help,
-                                 [&options, name = QString::fromLatin1(name)](const QString &text) {
-                                     return options.set(name, text);
-                                 });
+        command
+            .addHandledOption("--" + std::string(name), valueName, help,
+                              [&options, name = QString::fromLatin1(name)](const QString &text) {
+                                  return options.set(name, text);
+                              })
+            .inOrder();
     command.addHandledOption("--set", "NAME=VALUE", "Change a rarely needed setting, such as zone=UTC",
                              [&request](const QString &text) { return applySetting(request, text); });
     command.addFlag("--accept", "Confirm the suggestion for later files too", request.isAccepted);

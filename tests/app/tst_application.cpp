@@ -498,7 +498,7 @@ void TestApplication::importResultDoesNotReachNextAccount()
         auto *button = childNamed<QPushButton>(*driver().dialog<ImportDialog>(), "importButton");
         return QTest::qWaitFor([button] { return button->isEnabled(); }, testTimeoutMs) ? button : nullptr;
     };
-    QPushButton *button = previewFile("2026-04-03;1;Food;of ana\n");
+    QPushButton *button = previewFile("2026-04-03;1;of ana\n");
     QVERIFY(button);
     button->click();
     // Wait without processing events, so that the result is still undelivered at sign-out.
@@ -508,7 +508,7 @@ void TestApplication::importResultDoesNotReachNextAccount()
     QVERIFY(m_application->database().signOut());
     QVERIFY(current().isLocalOnly());
 
-    QVERIFY(previewFile("2026-04-04;2;Food;local\n")); // Queued behind the import.
+    QVERIFY(previewFile("2026-04-04;2;local\n")); // Queued behind the import.
     QVERIFY(notes().isEmpty());
     QVERIFY(!driver().action("undoAction").isEnabled());
 }

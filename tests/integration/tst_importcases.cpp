@@ -38,6 +38,9 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --template sleep --accept --field Duration=2-3 => added: 2,.* 6:30 to 7:30
             B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
             B: export - --spreadsheet => 06:40\S*,Sleep,7:30, .*07:00\S*,Sleep,6:30, .*06:15\S*,Sleep,8:15,$)x");
+        row("a later answer replaces an earlier one", R"x(
+            file 1.csv: Date,Bed,Wake,Coffees|2026-02-03,23:10,06:40,2|2026-02-04,00:30,07:00,3
+            B: import FOLDER/1.csv --template sleep --accept --role 2=time-of-day --role 3=time-of-day --field Duration=2-3 => added: 2,.* 6:30 to 7:30)x");
         row("a night in which the clocks are changed", R"x(
             file 1.csv: Start,End|2026-03-28 23:10+01:00,2026-03-29 06:40+02:00|2026-03-30 00:30+02:00,2026-03-30 07:30+02:00
             A: tracker add Sleep --template sleep

@@ -20,6 +20,7 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScreen>
 #include <QVBoxLayout>
 
@@ -480,10 +481,15 @@ void ImportDialog::showQuestion(const ImportQuestion &question)
     else if (question.topic == Topic::Pairs)
         sentences += tr("Uncheck the pairs that are different payments.");
     QStringList answers;
-    for (const ImportAnswer &answer : question.answers)
-        answers += answer.text;
-    if (question.topic == Topic::Field && answers.size() > maxAnswerButtons)
-        answers = answers.last(1);
+    // The list of fields has the columns, but neither the times between them nor another tracker.
+    static const QRegularExpression columns(uR"(=[\d./,]+\z)"_s);
+    const bool isAbridged = question.topic == Topic::Field && question.answers.size() > maxAnswerButtons;
+    for (const ImportAnswer &answer : question.answers) {
+        if (!isAbridged || answer.option != u"field" || !answer.value.contains(columns))
+            answers += answer.text;
+    }
+    if (isAbridged)
+        answers = answers.last(std::min(answers.size(), maxAnswerButtons));
     m_message->showQuestion(sentences.join(u' '), answers, m_skipDuplicates);
 }
 
