@@ -44,25 +44,32 @@ bool isSameAccount(const Tracker &tracker, const QList<Entry> &entries, const QL
     return !paired.isEmpty() && amountCount(paired) * 2 >= std::min(amountCount(entries), amountCount(rows));
 }
 
-/// Returns the \p entries whose date the bank may have changed. \p file then overlaps the earlier export, but
-/// has a new row with the same payee and amount. A repeated payment can be from another card.
-QList<Entry> movedPayments(const Tracker &tracker, QList<Entry> entries, const NewRows &file)
+/// Returns true for an amount such as 43.17, which two payments rarely have by chance, unlike 20 or 9.99.
+bool isDistinctive(qint64 thousandths)
 {
-    if (file.firstKnownDay.isNull())
-        return {};
-    const auto keyOf = [&tracker](const Entry &entry) {
-        return std::pair(payeeKey(entry.fields), outflowOf(tracker, entry));
-    };
-    QSet<std::pair<QString, qint64>> rowKeys;
+    qint64 digits = std::abs(thousandths);
+    while (digits > 0 && digits % 10 == 0)
+        digits /= 10;
+    return digits >= 100 && digits % 10 != 5 && digits % 10 != 9;
+}
+
+/// Returns the \p entries that a row may repeat even if most other rows repeat nothing. Their amount occurs
+/// only once, and is distinctive, or else \p file overlaps an earlier export and the bank may have changed
+/// the date.
+QList<Entry> singlePayments(const Tracker &tracker, QList<Entry> entries, const NewRows &file)
+{
+    QSet<std::pair<QString, qint64>> payments;
     for (const Entry &row : file.rows)
-        rowKeys += keyOf(row);
-    QHash<std::pair<QString, qint64>, int> counts;
+        payments.insert({payeeKey(row.fields), outflowOf(tracker, row)});
+    QHash<qint64, int> counts;
     for (const Entry &entry : std::as_const(entries))
-        ++counts[keyOf(entry)];
+        ++counts[outflowOf(tracker, entry)];
     entries.removeIf([&](const Entry &entry) {
-        const auto key = keyOf(entry);
-        return bookingDayOf(entry) <= file.firstKnownDay || key.first.isEmpty() || !rowKeys.contains(key) ||
-               counts[key] > 1;
+        const qint64 amount = outflowOf(tracker, entry);
+        const QString payee = payeeKey(entry.fields);
+        const bool isMoved = file.firstKnownDay.isValid() && bookingDayOf(entry) > file.firstKnownDay &&
+                             !payee.isEmpty() && payments.contains({payee, amount});
+        return counts[amount] > 1 || !(isMoved || isDistinctive(amount));
     });
     return entries;
 }
@@ -140,10 +147,6 @@ QList<Entry> repeatedImports(const Tracker &tracker, QList<Entry> entries, const
     const auto isOutside = [&file](const Entry &entry) {
         return bookingDayOf(entry) <= file.days.from || bookingDayOf(entry) >= file.days.to;
     };
-    QList<Entry> inside = entries;
-    inside.removeIf(isOutside);
-    if (!isSameAccount(tracker, inside, file.rows))
-        return movedPayments(tracker, inside, file);
     // Outside the file, an entry that is paired or has the text of a row is from an adjacent export.
     QSet<QString> payees;
     for (const Entry &row : file.rows)
@@ -153,7 +156,9 @@ QList<Entry> repeatedImports(const Tracker &tracker, QList<Entry> entries, const
         return isOutside(entry) &&
                (!entry.fields.importedRow.isNull() || payees.contains(spellingOfPayee(entry)));
     });
-    return entries;
+    QList<Entry> inside = entries;
+    inside.removeIf(isOutside);
+    return isSameAccount(tracker, inside, file.rows) ? entries : singlePayments(tracker, entries, file);
 }
 
 } // namespace daybook

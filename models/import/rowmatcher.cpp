@@ -213,6 +213,7 @@ Result<void> RowMatcher::match(const Progress &progress)
             if (!known.contains(&destination))
                 TRY(checkOtherTrackers(rows));
             addPlausibilityNotices(rows);
+            addNoticeForSharedDays(rows);
         }
     }
     if (m_similarCount > 0)
@@ -955,6 +956,30 @@ void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
                 tr("Line %1: %2").arg(rowAt(i).content().row.line).arg(unusual->question(QLocale()));
         adjacent.earlier.prepend({{}, entry, false, {}, {}});
         adjacent.earlier.resize(std::min(adjacent.earlier.size(), maxEarlierEntries));
+    }
+}
+
+/// Names the first day on which two of \p rows are nights, one after a midnight and one before the next.
+void RowMatcher::addNoticeForSharedDays(const QList<qsizetype> &rows)
+{
+    const Tracker &tracker = m_plan.tracker(rowAt(rows.first()).destination().trackerId);
+    if (tracker.subject() != Subject::Sleep)
+        return;
+    QHash<QDate, Instant> firstTimes;
+    for (const qsizetype i : rows) {
+        const EntryTime start = rowAt(i).entry->recordedAt();
+        const auto &time = start.time();
+        if (!time)
+            continue;
+        if (!firstTimes.contains(start.date())) {
+            firstTimes.insert(start.date(), time->instant);
+        } else if (abs(time->instant - firstTimes[start.date()]) >= 18h) {
+            m_report.notices +=
+                tr("Two nights begin on %1, so that day shows their sum. If the file has the times "
+                   "of waking, choose that column for the date.")
+                    .arg(QLocale().toString(start.date(), QLocale::ShortFormat));
+            return;
+        }
     }
 }
 

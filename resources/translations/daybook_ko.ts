@@ -3670,6 +3670,10 @@
         <source>The tracker “%1” already has many values of “%2”.</source>
         <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
     </message>
+    <message>
+        <source>Two nights begin on %1, so that day shows their sum. If the file has the times of waking, choose that column for the date.</source>
+        <translation>%1에 두 번의 밤잠이 시작되므로 그날에는 합계가 표시됩니다. 파일에 기상 시각이 있으면 그 열을 날짜로 선택하십시오.</translation>
+    </message>
 </context>
 <context>
     <name>SaveFile</name>

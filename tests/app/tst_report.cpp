@@ -106,7 +106,7 @@ private Q_SLOTS:
         QVERIFY(!pagesOf({{idOf("Pressure")}, m_march, {}, false}).join(u' ').contains(u"Headache"));
     }
 
-    void printsWhatWindowShows()
+    void printsContentOfWindow()
     {
         for (const char *command :
              {"tracker add Sugar --field Sugar:mg/dL --formula Half=Sugar/2",

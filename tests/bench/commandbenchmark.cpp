@@ -26,7 +26,7 @@ struct CommandStep
 {
     const char *name;
     const char *device;    ///< the name of the data folder
-    const char *arguments; ///< `@` stands for the folder of the run
+    const char *arguments; ///< `@` is replaced by the folder of the run
     const char *countPath; ///< the JSON member that shows that the command has processed all entries
 };
 

@@ -32,7 +32,7 @@ public:
     /// \p maxOperations operations if that is not 0.
     ///
     /// If \p whileRunning is set, it is called every 20 ms until the process ends. The event loop runs
-    /// meanwhile.
+    /// during that time.
     Result<SyncMeasurement> sync(qint64 maxOperations = 0,
                                  const std::function<Result<void>()> &whileRunning = {});
     /// Adds \p count entries on the server. Afterward, the device has no data.

@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(second.runCli({u"resolve"_s, id, u"--keep=both"_s}).exitCode, 2);
         QCOMPARE(second.runCli({u"resolve"_s, id, u"--keep=theirs"_s}).exitCode, 0);
 
-        // The second device saves entries for trackers that the first has removed meanwhile.
+        // The second device saves entries for trackers that the first has already removed.
         QCOMPARE(runAll(first, {"tracker merge Mass Weight", "tracker delete Water", "sync"}), QByteArray());
         QCOMPARE(trackerNames(first), (QStringList{u"Distance"_s, u"Weight"_s}));
         QCOMPARE(runAll(second, {"add 70 --tracker Mass", "add --tracker Water", "sync"}), QByteArray());

@@ -51,6 +51,9 @@ private Q_SLOTS:
             file 1.csv: Start,End,Asleep (min)|2026-02-03 00:20,2026-02-03 07:30,420|2026-02-03 23:00,2026-02-04 07:10,480
             B: import FOLDER/1.csv --template sleep --accept => from 2026-02-03 to 2026-02-04
             B: stats Sleep => overall 2 7:30 )x");
+        row("two nights begin on one day, and the file has no end", R"x(
+            file 1.csv: Start,Asleep (min)|2026-02-03 00:20,420|2026-02-03 23:00,480
+            B: import FOLDER/1.csv --template sleep --accept --dry-run => Two nights begin on)x");
         row("the number of the card is no amount", R"x(
             file 1.csv: 2026-01-17,DEBIT,4711,Phone,30.00|2026-01-18,DEBIT,4711,Parking,4.60|2026-01-19,CREDIT,4712,Shoes returned,-20.00
             file 2.csv: 2026-01-17,DEBIT,4711,Phone,30|2026-01-18,DEBIT,4711,Parking,4|2026-01-19,CREDIT,4712,Shoes returned,20
@@ -279,6 +282,17 @@ private Q_SLOTS:
             B: import FOLDER/own.csv --template money --accept
             B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
             B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 2,)x");
+        row("a spreadsheet and a statement share few payments and no day", R"x(
+            file own.csv: Date,What,Cost|2026-02-01,Market,-8|2026-02-02,Gift,-20|2026-02-03,Paint,-43.17
+            file 1.csv: Booked,Text,Amount|2026-02-05,FUEL,-20|2026-02-06,HARDWARE,-43.17|2026-02-09,RENT,-900
+            B: import FOLDER/own.csv --template money --accept
+            B: import FOLDER/1.csv --tracker Money --accept => recorded or due already: 1\.
+            B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
+            B: tracker add Home --template money
+            B: tracker merge Money Home
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
+            B: import FOLDER/own.csv => added: 0, changed: 0, duplicates: 3,
+            B: stats Home --json => "spending": 991.17,)x");
         row("two cards pay for a daily coffee", R"x(
             file 1.csv: Date,Text,Amount|2026-02-02,CAFE,-3|2026-02-03,FUEL,-51|2026-02-04,CAFE,-3|2026-02-05,BOOKS,-14|2026-02-06,CAFE,-3|2026-02-08,CAFE,-3
             file 2.csv: Day,Shop,Amount|2026-02-01,Bus,-2|2026-02-03,CAFE,-3|2026-02-05,CAFE,-3|2026-02-07,CAFE,-3|2026-02-09,Shoes,-70

@@ -143,7 +143,7 @@ class TestMinimalExample : public QObject
 private Q_SLOTS:
     void initTestCase() { QVERIFY(m_server.start()); }
 
-    /// Each test starts with a new user, who is signed in on a new database.
+    /// Each test starts with a new user that is signed in on a new database.
     void init()
     {
         m_username = u"user%1"_s.arg(++m_userCount);

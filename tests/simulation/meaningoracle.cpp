@@ -11,7 +11,7 @@ namespace {
 
 QString firstWord(const QString &text) { return text.section(u' ', 0, 0); }
 
-/// Returns true if a user who typed \p typed would accept \p shown.
+/// Returns true if \p shown has the same meaning as the input \p typed.
 bool isSameQuantity(const QString &typed, const QString &shown)
 {
     // NIST Special Publication 811, appendix B.

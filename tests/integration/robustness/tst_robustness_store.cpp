@@ -158,7 +158,7 @@ void TestRobustnessStore::r26_recoversCorruptFile()
         QCOMPARE(intactUnsentCount(after), unsentCount);
 }
 
-/// The reported loss must be exact, because a user who sees no loss may delete the corrupt
+/// The reported loss must be exact, because a user may otherwise delete the corrupt
 /// file.
 void TestRobustnessStore::r26_reportsLostEntries()
 {

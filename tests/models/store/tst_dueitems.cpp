@@ -82,7 +82,7 @@ private Q_SLOTS:
         for (int step = 0; step < 3; ++step)
             unwrap(f.store->undo());
         QCOMPARE(f.due(), u"1/1 2/1 3/1"_s);
-        // A queued deletion would remove the entry that another device has added meanwhile.
+        // A queued deletion would remove the entry that another device has since added.
         QVERIFY(std::ranges::none_of(unwrap(f.store->operations(added.id)), isUnfinished, &Operation::state));
         QCOMPARE(unwrap(f.addEntry(items[0].entry)), added.id);
         QCOMPARE(f.integrityViolations(), QString());
