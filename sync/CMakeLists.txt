@@ -36,6 +36,7 @@ add_library(daybook_core STATIC
   record/databasehandle.h
   record/field.cpp record/field.h
   record/fields.cpp record/fields.h
+  record/fieldsjson.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
   record/query.cpp record/query.h
@@ -157,20 +158,25 @@ target_include_directories(daybook_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/gen
 # The sync service, which sends queued operations and pulls changes on its own thread.
 add_library(daybook_client STATIC
   database.cpp database.h
+  databaseinternals.cpp databaseinternals.h
+  maintenancethread.cpp maintenancethread.h
   account/accountclient.cpp account/accountclient.h
   account/accountmanager.cpp account/accountmanager.h account/accountmanager_p.h
+  account/accountoptions.h
   account/authclient.cpp account/authclient.h
   account/changefeedreader.cpp account/changefeedreader.h
   account/credentialstore.cpp account/credentialstore.h
   account/keychain.h
+  account/owntokens.cpp account/owntokens.h
   account/replyerror.cpp account/replyerror.h
   account/servercomparison.cpp account/servercomparison.h
   account/tokenprovider.cpp account/tokenprovider.h
+  account/tokenrequest.h
+  account/tokensource.h
   account/tokenstore.h
   internal/probe/serverprobe.cpp internal/probe/serverprobe.h
-  itemmodels/editedrecord.cpp itemmodels/editedrecord.h
-  itemmodels/edittoken.h
-  itemmodels/mappedforms.cpp itemmodels/mappedforms.h
+  itemmodels/inputtext.cpp itemmodels/inputtext.h
+  itemmodels/recordeditor.cpp itemmodels/recordeditor.h
   itemmodels/recordmodel.cpp itemmodels/recordmodel.h
   network/abstracttimer.h
   network/eventlooptimer.cpp network/eventlooptimer.h
@@ -207,7 +213,7 @@ else()
   target_sources(daybook_client PRIVATE account/keychain_none.cpp)
 endif()
 
-daybook_add_moc(daybook_store daybook_client)
+daybook_add_moc(daybook_core daybook_store daybook_client)
 daybook_isolate_windows_sources(internal/filesystem.cpp storage/sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 

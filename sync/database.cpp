@@ -1,14 +1,14 @@
 #include "sync/database.h"
 
 #include "sync/account/accountmanager_p.h"
+#include "sync/databaseinternals.h"
+#include "sync/internal/errordetail.h"
+#include "sync/internal/protocol/problem.h"
 #include "sync/internal/protocol/sessionmessages.h"
-#include "sync/network/faultinjector.h"
-#include "sync/worker/syncservice.h"
+#include "sync/maintenancethread.h"
+#include "sync/storage/maintenance/recovery.h"
 
-#include <QNetworkInformation>
-#include <QPromise>
-
-#include <utility>
+#include <QFutureWatcher>
 
 namespace daybook {
 
@@ -16,359 +16,214 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Short enough that proxies and NAT gateways do not close the idle connection.
-constexpr std::chrono::seconds changesLongPollTimeout(30);
-
-/// Retries immediately when the network changes. A Disconnected report is ignored, because it can be wrong.
-void wakeOnNetworkChange(SyncService &service)
+void reportAccountAction(Database &database, const Result<void> &result)
 {
-    using Network = QNetworkInformation;
-    if (!Network::loadBackendByFeatures(Network::Feature::Reachability))
-        return; // The service still retries on its own timer.
-    QObject::connect(Network::instance(), &Network::reachabilityChanged, &service,
-                     [&service](Network::Reachability reachability) {
-                         if (reachability != Network::Reachability::Disconnected)
-                             service.wake(AttemptTrigger::Reconnected);
-                     });
+    if (!result)
+        Q_EMIT database.accountActionFailed(result.error());
+}
+
+void reportSignIn(Database &database, const Result<SignInResult> &result)
+{
+    if (!result) {
+        Q_EMIT database.accountActionFailed(result.error());
+    } else if (!result->isSignedIn()) {
+        const QString detail = errorDetail(QT_TRANSLATE_NOOP(
+            "Error",
+            "this device has the account at %1; use that address, or confirm that the server has moved"));
+        Q_EMIT database.accountActionFailed(
+            {ErrorKind::Rejected, detail.arg(result->previous.serverOrigin), u"SERVER_MOVED"_s});
+    }
+}
+
+void reportSignInLater(Database &database, AccountFuture<SignInResult> future)
+{
+    auto *watcher = new QFutureWatcher<AccountResult<SignInResult>>(&database);
+    QObject::connect(watcher, &QFutureWatcherBase::finished, &database, [&database, watcher] {
+        watcher->deleteLater();
+        if (!watcher->isCanceled())
+            reportSignIn(database, watcher->result());
+    });
+    watcher->setFuture(future);
 }
 
 } // namespace
 
-class Database::Private
+Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<DatabaseInternals>(*this))
 {
-public:
-    /// Selects the treatment of the session of the previous account.
-    enum class PreviousSession { Keep, End };
-
-    explicit Private(Database &database) : q(database) {}
-
-    AccountManagerPrivate &manager() const { return AccountManagerPrivate::get(accounts); }
-    Result<void> openCurrent(PreviousSession previousSession);
-    Result<void> switchTo(const Account &account, PreviousSession previousSession);
-    void startService();
-    Result<void> handleSignIn(const SignInResult &result);
-    void finishInterruptedSignOuts();
-    void reloadRecords(AttemptTrigger trigger);
-
-    Database &q;
-    DatabaseOptions options;
-    bool isWorkingOffline = false;
-    bool isSingleStepping = false;
-    // Members are destroyed in reverse order. The service uses the manager, and both use the injector.
-    FaultInjector injector{systemClock()};
-    AccountManager accounts{DatabaseHandle()};
-    std::unique_ptr<RecordStore> store;   ///< null until the database is open
-    std::unique_ptr<SyncService> service; ///< null for the local-only account
-};
-
-Result<void> Database::Private::openCurrent(PreviousSession previousSession)
-{
-    TRY_ASSIGN(const Account account, accounts.current());
-    return switchTo(account, previousSession);
-}
-
-Result<void> Database::Private::switchTo(const Account &account, PreviousSession previousSession)
-{
-    const DatabaseHandle handle = manager().database.withAccount(account.id);
-    TRY_ASSIGN(auto nextStore,
-               options.storeFactory ? options.storeFactory(handle) : RecordStore::open(handle));
-    Q_EMIT q.accountAboutToChange();
-    const Account previous = q.account();
-    // Stop the previous service before the next one sends a request, and before its tokens are removed.
-    service.reset();
-    manager().cancelAccountRequests();
-    const auto previousStore = std::exchange(store, std::move(nextStore));
-    if (previousStore)
-        previousStore->disconnect(&q);
-    connect(store.get(), &RecordStore::recordsChanged, &q, &Database::recordsChanged);
-
-    if (!previous.isLocalOnly()) {
-        // After a merge, the previous account refers to the new tokens.
-        const bool sharesTokens = previous.serverOrigin == account.serverOrigin &&
-                                  previous.serverAccountId == account.serverAccountId;
-        if (previous.id == account.id && !sharesTokens)
-            manager().removeTokens(previous); // The service may have refreshed them during the server change.
-        else if (previousSession == PreviousSession::End && !sharesTokens)
-            manager().endSession(previous, injector.faults());
-        isSingleStepping = false;
-        injector.setFaults({});
-        injector.log().clear();
-    }
-    if (!account.isLocalOnly())
-        startService();
-    Q_EMIT q.accountChanged();
-    Q_EMIT q.statusChanged();
-    return {};
-}
-
-void Database::Private::startService()
-{
-    const bool isContinuous = options.syncMode == DatabaseOptions::SyncMode::Continuous;
-    service = std::make_unique<SyncService>(SyncService::Configuration{
-        .database = q.handle(),
-        .tokenStoreFactory = [scope = manager().credentialScope(
-                                  store->account())] { return std::make_unique<CredentialStore>(scope); },
-        .longPollTimeout = isContinuous ? changesLongPollTimeout : std::chrono::seconds(),
-        .transportFactory = [this] { return manager().createTransport(); },
-    });
-    connect(service.get(), &SyncService::recordsChanged, &q, &Database::recordsChanged);
-    connect(service.get(), &SyncService::statusChanged, &q, &Database::statusChanged);
-    connect(service.get(), &SyncService::idle, &q, &Database::idle);
-    connect(service.get(), &SyncService::storeFailed, &q, &Database::failed);
-    connect(store.get(), &RecordStore::operationQueued, service.get(),
-            [this] { service->wake(AttemptTrigger::NewOperation); });
-    if (isWorkingOffline)
-        service->setWorkingOffline(true);
-    if (isContinuous)
-        wakeOnNetworkChange(*service);
-    else
-        service->syncNow(); // Queue this first, or the service could report idle during a backoff.
-    service->start();
-}
-
-Result<void> Database::Private::handleSignIn(const SignInResult &result)
-{
-    const Account previous = q.account();
-    if (service && previous.id == result.account.id && previous.serverOrigin == result.account.serverOrigin)
-        service->resumeAfterSignIn();
-    else
-        TRY(switchTo(result.account, PreviousSession::End));
-    if (result.outcome == SignInResult::Outcome::ServerChanged)
-        q.syncNow(); // Ends the backoffs that the previous address caused.
-    return {};
-}
-
-/// Ends the sessions that a killed process or a failed token removal left behind. Revoking a session sends
-/// requests, so this is deferred while working offline.
-void Database::Private::finishInterruptedSignOuts()
-{
-    if (isWorkingOffline || !store || options.syncMode == DatabaseOptions::SyncMode::Once)
-        return;
-    if (const auto pending = accounts.pendingSignOuts()) {
-        for (const Account &account : *pending)
-            accounts.endSession(account);
-    }
-}
-
-void Database::Private::reloadRecords(AttemptTrigger trigger)
-{
-    if (service && service->status().connection == ServiceStatus::Connection::SignInNeeded)
-        service->resumeAfterSignIn(); // Another process may have signed in.
-    else if (service)
-        service->wake(trigger);
-    Q_EMIT q.reloaded();
-}
-
-Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<Private>(*this))
-{
-    connect(&d->injector, &FaultInjector::faultHit, this, &Database::faultHit);
-    connect(&d->injector.log(), &TrafficLog::changed, this, &Database::trafficChanged, Qt::QueuedConnection);
-    AccountManagerPrivate &manager = d->manager();
-    manager.transportDecorator = d->injector.decorator();
-    manager.shownAccount = [this] { return account(); };
-    manager.onSignedIn = [this](const SignInResult &result) { return d->handleSignIn(result); };
-    manager.onCertificateTrusted = [this] { syncNow(); };
-    manager.onTransferFinished = [this] { reloadRecords(); };
-    manager.onSignedOut = [this](AccountId id) -> Result<void> {
-        const Account previous = account();
-        if (id != previous.id)
-            return {};
-        auto opened = d->openCurrent(Private::PreviousSession::End);
-        if (!opened) { // The sign-out is committed, so the session must end anyway.
-            d->service.reset();
-            d->accounts.endSession(previous);
-        }
-        return opened;
-    };
+    connect(&d->accounts(), &AccountManager::signedIn, this, &Database::signedIn);
 }
 
 Database::~Database() = default;
 
 Result<void> Database::open(const QString &path, const Schema &schema, const DatabaseOptions &options)
 {
-    if (isOpen())
-        return Error{ErrorKind::InvalidArgument, u"the database is already open"_s};
-    d->options = options;
-    d->manager().configure({path, schema}, options.accounts);
-    const Database *owner = options.sessionOwner;
-    auto opened = owner ? d->manager().shareSession(owner->accounts(), owner->account()) : Result<void>();
-    if (opened)
-        opened = d->openCurrent(Private::PreviousSession::Keep);
-    if (opened)
-        d->finishInterruptedSignOuts();
-    else
-        d->manager().configure({}, {});
-    return opened;
+    TRY(d->open(path, schema, {options.accounts, options.syncMode}));
+    m_maintenance = std::make_unique<MaintenanceThread>(*this, options);
+    return {};
 }
 
-bool Database::isOpen() const { return d->store != nullptr; }
+Result<void> Database::open(const DatabaseHandle &handle) { return d->openStore(handle); }
 
-RecordStore &Database::store() const
+bool Database::isOpen() const { return d->isOpen(); }
+
+DatabaseHandle Database::handle() const { return isOpen() ? d->store().handle() : DatabaseHandle(); }
+
+Result<void> Database::reload() { return d->reload(); }
+
+Result<RecoveryReport> Database::recover(const QString &path, const Schema &schema)
 {
-    if (!d->store)
-        qFatal("Database::store() was called before open() succeeded");
-    return *d->store;
+    return recoverDatabase({path, schema});
 }
 
-Error Database::notOpenError() { return {ErrorKind::StoreUnavailable, u"the database is not open"_s}; }
+Result<Record> Database::record(const RecordId &id) const
+{
+    return isOpen() ? d->store().record(id) : notOpenError();
+}
+
+Result<QList<Record>> Database::records(const Query &query) const
+{
+    return isOpen() ? d->store().records(query) : notOpenError();
+}
+
+Result<qint64> Database::count(const Query &query) const
+{
+    return isOpen() ? d->store().count(query) : notOpenError();
+}
+
+Result<QList<Revision>> Database::revisions(const RecordId &id) const
+{
+    return isOpen() ? d->store().revisions(id) : notOpenError();
+}
+
+Result<QList<InvalidRecord>> Database::invalidRecords() const
+{
+    return isOpen() ? d->store().invalidRecords() : notOpenError();
+}
 
 Result<RecordId> Database::create(const QString &collection, const QVariantMap &values)
 {
-    return isOpen() ? store().create(collection, values) : notOpenError();
+    return isOpen() ? d->store().create(collection, values) : notOpenError();
 }
 
 Result<InsertOutcome> Database::create(const QString &collection, const RecordId &id,
                                        const QVariantMap &values, const InsertPolicy &policy)
 {
-    return isOpen() ? store().create(collection, id, values, policy) : notOpenError();
+    return isOpen() ? d->store().create(collection, id, values, policy) : notOpenError();
 }
 
 Result<void> Database::update(const Record &record, const QVariantMap &changes)
 {
-    return isOpen() ? store().update(record, changes) : notOpenError();
+    return isOpen() ? d->store().update(record, changes) : notOpenError();
 }
 
 Result<void> Database::remove(const Record &record)
 {
-    return isOpen() ? store().remove(record) : notOpenError();
+    return isOpen() ? d->store().remove(record) : notOpenError();
 }
 
-Result<Record> Database::record(const RecordId &id) const
+Result<void> Database::runTransaction(const std::function<Result<void>()> &work)
 {
-    return isOpen() ? store().record(id) : notOpenError();
+    return isOpen() ? d->store().transaction(work) : notOpenError();
 }
 
-Result<QList<Record>> Database::records(const Query &query) const
-{
-    return isOpen() ? store().records(query) : notOpenError();
-}
+Result<void> Database::undo() { return isOpen() ? d->store().undo() : notOpenError(); }
 
-Result<qint64> Database::count(const Query &query) const
-{
-    return isOpen() ? store().count(query) : notOpenError();
-}
-
-Result<void> Database::undo() { return isOpen() ? store().undo() : notOpenError(); }
-
-Result<void> Database::redo() { return isOpen() ? store().redo() : notOpenError(); }
+Result<void> Database::redo() { return isOpen() ? d->store().redo() : notOpenError(); }
 
 Result<void> Database::resolve(const Record &record, KeptVersion kept)
 {
-    return isOpen() ? store().resolve(record, kept) : notOpenError();
-}
-
-DatabaseHandle Database::handle() const { return d->manager().database.withAccount(account().id); }
-
-Result<void> Database::reload()
-{
-    const auto current = d->accounts.current();
-    if (current && *current != account())
-        return d->switchTo(*current, Private::PreviousSession::Keep);
-    d->reloadRecords(AttemptTrigger::ExternalChange);
-    return current ? Result<void>() : current.error();
-}
-
-void Database::reloadRecords() { d->reloadRecords(AttemptTrigger::NewOperation); }
-
-AccountManager &Database::accounts() const { return d->accounts; }
-
-Account Database::account() const { return d->store ? d->store->account() : Account(); }
-
-bool Database::needsSignIn() const
-{
-    return !d->service || status().connection == ServiceStatus::Connection::SignInNeeded;
-}
-
-AccountFuture<SignInResult> Database::signIn(const QString &server, const QString &username,
-                                             const QString &password)
-{
-    return d->accounts.signIn({server, username, password});
-}
-
-AccountFuture<SignInResult> Database::signUp(const QString &server, const QString &username,
-                                             const QString &password)
-{
-    // The server checks the same rules, but its error message is written for developers.
-    for (const Result<void> &checked : {checkUsername(username), checkNewPassword(password)}) {
-        if (!checked) {
-            // Qt 6.4 lacks makeReadyValueFuture(), and Qt 6.8 warns about makeReadyFuture().
-            QPromise<AccountResult<SignInResult>> promise;
-            promise.start();
-            promise.addResult(AccountResult<SignInResult>(checked.error()));
-            promise.finish();
-            return promise.future();
-        }
-    }
-    return d->accounts.signUp({server, username, password});
-}
-
-Result<void> Database::signOut() { return d->accounts.signOut(account().id); }
-
-ServiceStatus Database::status() const { return d->service ? d->service->status() : ServiceStatus(); }
-
-void Database::syncNow()
-{
-    if (d->service)
-        d->service->syncNow();
+    return isOpen() ? d->store().resolve(record, kept) : notOpenError();
 }
 
 Result<void> Database::retry(const RecordId &id)
 {
     if (!isOpen())
         return notOpenError();
-    const auto record = store().record(id);
+    const auto stored = record(id);
     const bool isQueued =
-        record && isUnsynced(record->sync.state) && record->sync.state != SyncState::NeedsAttention;
-    auto retried = isQueued ? Result<void>() : store().retryChange(id);
+        stored && isUnsynced(stored->sync.state) && stored->sync.state != SyncState::NeedsAttention;
+    auto retried = isQueued ? Result<void>() : d->store().retryChange(id);
     syncNow();
     return retried;
 }
 
-bool Database::isWorkingOffline() const { return d->isWorkingOffline; }
-
-void Database::setWorkingOffline(bool offline)
+Result<void> Database::discard(const RecordId &id)
 {
-    if (std::exchange(d->isWorkingOffline, offline) == offline)
-        return;
-    if (d->service)
-        d->service->setWorkingOffline(offline);
-    d->finishInterruptedSignOuts();
-    Q_EMIT workingOfflineChanged(offline);
+    return isOpen() ? d->store().discardChange(id) : notOpenError();
 }
 
-bool Database::isSingleStepping() const { return d->isSingleStepping; }
+QString Database::accountId() const { return d->account().serverAccountId; }
 
-void Database::setSingleStepping(bool enabled)
+QString Database::username() const { return d->account().username; }
+
+bool Database::needsSignIn() const
 {
-    if (!d->service || std::exchange(d->isSingleStepping, enabled) == enabled)
-        return;
-    d->service->setSingleStepping(enabled);
-    Q_EMIT inspectionChanged();
+    const ServiceStatus status = d->status();
+    return d->account().isLocalOnly() || status.connection == ServiceStatus::Connection::SignInNeeded ||
+           status.lastErrorCode == problemInfo(ProblemCode::AccountMismatch).name;
 }
 
-void Database::step()
+int Database::transferableCount()
 {
-    if (d->service)
-        d->service->step();
+    const auto count = d->accounts().transferableCount();
+    if (!count)
+        reportAccountAction(*this, count.error());
+    return count ? static_cast<int>(*count) : 0;
 }
 
-QList<Fault> Database::faults() const { return d->injector.faults(); }
+bool Database::isOnline() const { return d->status().connection == ServiceStatus::Connection::Online; }
 
-void Database::setFaults(const QList<Fault> &faults)
+bool Database::isSyncing() const { return d->status().isBusy; }
+
+QString Database::syncError() const { return d->status().lastErrorDetail; }
+
+bool Database::isWorkingOffline() const { return d->isWorkingOffline(); }
+
+void Database::signIn(const QString &server, const QString &username, const QString &password)
 {
-    if (isOpen() && !d->service)
-        return;
-    const bool isRemoval = faults.size() < d->injector.faults().size();
-    d->injector.setFaults(faults);
-    if (isRemoval)
-        syncNow();
-    else if (d->service && !faults.isEmpty() && faults.first().appliesTo({RequestPurpose::Kind::Pull}))
-        d->service->wake(AttemptTrigger::Reconnected); // Replaces the long poll, which the fault has missed.
-    Q_EMIT inspectionChanged();
+    reportSignInLater(*this, d->accounts().signIn({server, username, password}));
 }
 
-QList<HttpExchange> Database::traffic() const { return d->injector.log().exchanges(); }
+void Database::signUp(const QString &server, const QString &username, const QString &password)
+{
+    // The server checks the same rules, but its error message is written for developers.
+    for (const Result<void> &checked : {checkUsername(username), checkNewPassword(password)}) {
+        if (!checked)
+            return reportAccountAction(*this, checked);
+    }
+    reportSignInLater(*this, d->accounts().signUp({server, username, password}));
+}
 
-void Database::clearTraffic() { d->injector.log().clear(); }
+void Database::signInAs(const QString &server, const QString &accountId)
+{
+    reportSignIn(*this, d->accounts().signInAs(server, accountId));
+}
+
+void Database::signOut() { reportAccountAction(*this, d->accounts().signOut(d->account().id)); }
+
+void Database::removeAccountData()
+{
+    // The change of the account starts the maintenance, which finishes the removal.
+    const bool isLossConfirmed = false;
+    reportAccountAction(*this, d->accounts().scheduleRemoval(d->account().id, isLossConfirmed));
+}
+
+void Database::transferRecords()
+{
+    if (m_maintenance)
+        m_maintenance->transferRecords();
+    else
+        reportAccountAction(*this, notOpenError());
+}
+
+void Database::changeServer(const QString &previous, const QString &next)
+{
+    const Result<void> changed = d->accounts().changeAddress(previous, next);
+    reportAccountAction(*this, changed ? reload() : changed);
+}
+
+void Database::syncNow() { d->syncNow(); }
+
+void Database::setWorkingOffline(bool offline) { d->setWorkingOffline(offline); }
 
 } // namespace daybook

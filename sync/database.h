@@ -1,18 +1,21 @@
 #pragma once
 
-#include <DaybookSync/Account>
-#include <DaybookSync/AccountManager>
-#include <DaybookSync/HttpExchange>
-#include <DaybookSync/RecordStore>
-#include <DaybookSync/ServiceStatus>
+#include <DaybookSync/AccountOptions>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Query>
+#include <DaybookSync/Record>
+#include <DaybookSync/RecoveryReport>
+#include <DaybookSync/TokenRequest>
 
 #include <QObject>
 
+#include <concepts>
 #include <memory>
 
 namespace daybook {
 
-class Database;
+class DatabaseInternals;
+class MaintenanceThread;
 
 /// The options of Database::open().
 struct DatabaseOptions
@@ -24,26 +27,26 @@ struct DatabaseOptions
         /// request open.
         Once,
     };
-    using StoreFactory = std::function<Result<std::unique_ptr<RecordStore>>(const DatabaseHandle &)>;
 
     AccountOptions accounts = {};
     SyncMode syncMode = SyncMode::Continuous;
-    /// If set, replaces RecordStore::open(), so that Database::store() can return a subclass.
-    StoreFactory storeFactory = {};
-    /// If set, the database becomes a second device of the account of this open database. It shares the
-    /// owner's options and session, so it needs no password, and a sign-out would affect both.
-    const Database *sessionOwner = nullptr;
+    /// Writes a copy of the database once a day, in the background, into a private folder next to it. Old
+    /// copies are rotated. After Database::recover(), the copies provide the unsynced changes that were lost.
+    bool keepsSnapshots = false;
 };
 
 /// Provides the records of the current account, and syncs them in a background thread. This class is the
 /// entry point of the library; see resources/docs/tutorial-offline-app.md.
 ///
 /// Until a user signs in, the records belong to the local-only account and are not synced. The object stays
-/// valid when the account changes. Use it only in the main thread, which must run an event loop, and pass
-/// handle() to other threads. The destructor does not wait for the network.
+/// valid when the account changes. Use it only in the thread that created it, and pass handle() to other
+/// threads. Syncing needs an event loop. The destructor does not wait for the network.
+///
+/// QML can use the properties, slots and signals. It changes records through a RecordEditor.
 class DAYBOOKSYNC_EXPORT Database final : public QObject
 {
     Q_OBJECT
+    Q_PROPERTY(QString accountId READ accountId NOTIFY accountChanged)
     Q_PROPERTY(QString username READ username NOTIFY statusChanged)
     Q_PROPERTY(bool needsSignIn READ needsSignIn NOTIFY statusChanged)
     Q_PROPERTY(bool online READ isOnline NOTIFY statusChanged)
@@ -56,123 +59,165 @@ public:
     ~Database() override;
 
     /// Opens, creates or migrates the file at \p path, and starts to sync if an account is signed in. Emits
-    /// accountAboutToChange() and accountChanged() on success.
+    /// accountAboutToChange() and accountChanged() on success. All other functions fail until then.
     ///
     /// Fails with InvalidArgument if \p schema is invalid or the object is already open, with StoreTooNew if
-    /// a newer version wrote the file, and with StoreCorrupt if the file is damaged.
+    /// a newer version wrote the file, and with StoreCorrupt if the file is damaged; see recover().
     Result<void> open(const QString &path, const Schema &schema, const DatabaseOptions &options = {});
+    /// Opens the account of \p handle for reading and writing records in a worker thread. This object does
+    /// not sync and cannot change the account. After writing, call reload() of the original object.
+    Result<void> open(const DatabaseHandle &handle);
     bool isOpen() const;
-
-    /// Returns the records of the current account. The reference is valid until the next accountChanged() has
-    /// been delivered. The database must be open.
-    RecordStore &store() const;
-    /// Returns a handle that opens the current account in another thread.
-    DatabaseHandle handle() const;
-    /// Follows a change that another process has made, including a sign-in or sign-out. Emits
-    /// accountChanged() or reloaded().
+    DatabaseHandle handle() const; ///< identifies the file and the current account
+    /// Follows the changes of another thread or process, including a sign-in or sign-out, and sends them.
+    /// Emits accountChanged() or reloaded().
     Result<void> reload();
-    /// Emits reloaded() and sends the new changes, after another thread has written through handle().
-    void reloadRecords();
+    /// Replaces the damaged or missing file at \p path with one that contains every readable row. Blocks,
+    /// and fails with StoreBusy while the file is open.
+    ///
+    /// Synced records are downloaded again. After each account has become current, its lost unsynced changes
+    /// return from the snapshots; see DatabaseOptions::keepsSnapshots.
+    static Result<RecoveryReport> recover(const QString &path, const Schema &schema);
 
-    // Records. These functions call those of store(), and fail if the database is not open.
+    // Records. Each change writes the record and its queued operation in one durable transaction.
 
-    Result<RecordId> create(const QString &collection, const QVariantMap &values);
-    Result<InsertOutcome> create(const QString &collection, const RecordId &id, const QVariantMap &values,
-                                 const InsertPolicy &policy = {});
-    Result<void> update(const Record &record, const QVariantMap &changes);
-    Result<void> remove(const Record &record);
-    Result<Record> record(const RecordId &id) const;
+    /// Returns a Query for all records of \p collection. This function exists for QML.
+    Q_INVOKABLE static daybook::Query query(const QString &collection) { return Query(collection); }
+    Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
     Result<QList<Record>> records(const Query &query) const;
     Result<qint64> count(const Query &query) const;
+    /// Returns the earlier states of record \p id, newest first. The record may have been deleted.
+    Result<QList<Revision>> revisions(const RecordId &id) const;
+    /// Returns the changes from the server that were set aside because they violate the Schema.
+    Result<QList<InvalidRecord>> invalidRecords() const;
+
+    /// Adds a record and returns its id. See Field for the types of \p values.
+    ///
+    /// If a value is invalid or too large, or its field is not described, the error names the field.
+    Result<RecordId> create(const QString &collection, const QVariantMap &values);
+    /// Adds a record with the given \p id, which other devices may use too; see RecordId::derived().
+    Result<InsertOutcome> create(const QString &collection, const RecordId &id, const QVariantMap &values,
+                                 const InsertPolicy &policy = {});
+    /// Sets the fields in \p changes, and keeps all others. A null QVariant removes a value. For input that a
+    /// user types, use a RecordEditor instead.
+    ///
+    /// \p record is the merge base. If another device has changed one of the same fields since, the record
+    /// gets a conflict. Earlier saves of this device are overwritten, so the same \p record can be passed
+    /// again. Fails with Stale if \p changes repeats a value that another device has replaced, with NotFound
+    /// if the record has been deleted, and with InvalidArgument if it is from another account.
+    Result<void> update(const Record &record, const QVariantMap &changes);
+    /// Deletes \p record. Fails with Stale if a change of another device has arrived since it was read.
+    Result<void> remove(const Record &record);
+    /// Runs \p work, which returns void or Result<void>, so that its changes are stored together or not at
+    /// all. They form one undo step, and other devices receive them one by one.
+    ///
+    /// Other connections cannot write meanwhile, so \p work must be short and must not run an event loop. If
+    /// a change fails, so does the transaction, even if \p work ignores the error.
     template<std::invocable Work>
     Result<void> transaction(Work &&work)
     {
-        return isOpen() ? store().transaction(work) : notOpenError();
+        return runTransaction([&work]() -> Result<void> {
+            if constexpr (std::is_void_v<std::invoke_result_t<Work &>>)
+                return work(), Result<void>();
+            else
+                return work();
+        });
     }
+    /// Reverts the last change that was made through this object. Later changes to other fields are kept.
+    /// Fails with Stale if another process has changed the same field.
     Result<void> undo();
-    Result<void> redo();
+    Result<void> redo(); ///< reverts the last undo() by the same rules
+    /// Resolves the conflict of \p record in favor of \p kept. The other values are saved as a revision.
+    /// Fails with Stale if the server's side has changed since \p record was read.
     Result<void> resolve(const Record &record, KeptVersion kept);
+    /// Sends the unsynced change of record \p id now, even if the server has rejected it. Fails with Stale if
+    /// the record has no such change.
+    Result<void> retry(const RecordId &id);
+    /// Resets record \p id to its state on the server, and saves the unsynced values as a revision. A change
+    /// that may have reached the server is canceled or reverted there.
+    Result<void> discard(const RecordId &id);
 
-    // Accounts
+    // The account and its sync status
 
-    /// Returns the manager of this database. Its functions fail until the database is open.
-    AccountManager &accounts() const;
-    /// Returns the current account, or a default-constructed value if the database is not open.
-    Account account() const;
-    QString username() const { return account().username; }
-    /// Returns true if no account is signed in, or if the server has ended the session.
+    QString accountId() const; ///< the id on the server; empty for the local-only account
+    QString username() const;  ///< empty unless the user has signed in with a password
+    /// Returns true if no account is signed in, if the session has ended, or if the token belongs to another
+    /// account. Unsynced changes are kept.
     bool needsSignIn() const;
-    /// Calls AccountManager::signIn() with \p server, such as `https://example.org`. Records that are saved
-    /// before the future finishes stay in the previous account; see AccountManager::transferRecords().
-    AccountFuture<SignInResult> signIn(const QString &server, const QString &username,
-                                       const QString &password);
-    /// Checks \p username and \p password, and calls AccountManager::signUp().
-    AccountFuture<SignInResult> signUp(const QString &server, const QString &username,
-                                       const QString &password);
-    /// Calls AccountManager::signOut() for the current account.
-    Result<void> signOut();
+    /// Returns the number of records that transferRecords() would move, or 0 after an error.
+    Q_INVOKABLE int transferableCount();
+    bool isOnline() const; ///< true if the server has responded to the last request
+    bool isSyncing() const;
+    QString syncError() const; ///< why the last request failed; empty after a success
+    bool isWorkingOffline() const;
 
-    // Syncing
+    /// \internal Returns the interface that Daybook's own programs use. It can change in any release.
+    DatabaseInternals &internals() const { return *d; }
 
-    /// Returns the state of syncing, or a default-constructed value for the local-only account.
-    ServiceStatus status() const;
-    /// Returns true if the server has responded to the last request.
-    bool isOnline() const { return status().connection == ServiceStatus::Connection::Online; }
-    bool isSyncing() const { return status().isBusy; }
-    /// Returns why the last request failed, or an empty string after a success.
-    QString syncError() const { return status().lastErrorDetail; }
+public Q_SLOTS:
+    // These functions return immediately, and report errors through accountActionFailed().
+
+    /// Signs in with a password at \p server, such as `https://example.org`, and signs out the previous
+    /// account. Emits signedIn() on success. The server must have password sessions; see core-protocol.md.
+    ///
+    /// Fails with the Error::code `SERVER_MOVED` if the database has this account at another address. Any
+    /// server can claim an account id, so ask the user before calling changeServer().
+    void signIn(const QString &server, const QString &username, const QString &password);
+    /// Creates an account, and then works like signIn(). After a lost response, repeat the call.
+    void signUp(const QString &server, const QString &username, const QString &password);
+    /// Works like signIn() after the application's own sign-in, and requires AccountOptions::usesOwnTokens.
+    /// Sends no request, so it also works offline. The account stays current after a restart.
+    ///
+    /// \p accountId must be permanent, and has 1 to 128 printable ASCII characters without spaces. The server
+    /// compares it with the account of each token. Call this function again to resume after needsSignIn().
+    void signInAs(const QString &server, const QString &accountId);
+    /// Makes the local-only account current. The records and unsynced changes of the previous account stay
+    /// in the file until its next sign-in.
+    void signOut();
+    /// Signs out, and erases the account's records from the file and its snapshots in the background. Fails
+    /// with Stale and changes nothing if the account has unsynced changes.
+    void removeAccountData();
+    /// Moves the records that were saved without an account into the current account, in the background. Also
+    /// moves those of an account that the server has lost, if the current account has taken its username.
+    /// They may be another user's, so ask first. Emits reloaded() after records have moved.
+    void transferRecords();
+    /// Moves all accounts and their unsynced changes from the address \p previous to \p next. A user with a
+    /// password must sign in again, because a session is never sent to another address.
+    void changeServer(const QString &previous, const QString &next);
+
     /// Ends all backoffs and syncs immediately. Saves, reconnections and retries do not need this.
     void syncNow();
-    /// Sends the unsynced change of record \p id now, even if the server has rejected it. Fails like
-    /// RecordStore::retryChange() if the record has no such change.
-    Result<void> retry(const RecordId &id);
-    bool isWorkingOffline() const;
     /// Suspends or resumes all background requests. The setting is not stored, and can be made before open().
     void setWorkingOffline(bool offline);
 
-    // Inspection. The single-stepping mode, the faults and the traffic are reset when an account is closed.
-
-    bool isSingleStepping() const;
-    /// Pauses or resumes syncing. While \p enabled is true, only step() starts a request.
-    void setSingleStepping(bool enabled);
-    /// Starts one request while single-stepping: a token refresh, the next operation, or a pull.
-    void step();
-    QList<Fault> faults() const; ///< the faults that are still active
-    /// Simulates network \p faults; the first has priority. Removing a fault ends all backoffs. Can be called
-    /// before open(), and otherwise does nothing for the local-only account.
-    void setFaults(const QList<Fault> &faults);
-    /// Returns the most recent requests and responses, oldest first, without tokens and passwords.
-    QList<HttpExchange> traffic() const;
-    void clearTraffic();
-
 Q_SIGNALS:
-    /// Emitted before store() is replaced. Receivers must stop using it.
+    /// Emitted before the records of another account replace the current ones.
     void accountAboutToChange();
-    /// Emitted after store() has been replaced, because of another account or another server address.
+    /// Emitted after the account or its server address has changed.
     void accountChanged();
-    /// Emitted after store() or syncing has changed the records \p ids or their sync state.
+    void signedIn(); ///< Emitted after a successful sign-in, also if the account stays the same.
+    /// Emitted if a function that signs in or out, or that moves or removes an account's data, has failed.
+    void accountActionFailed(const daybook::Error &error);
+    /// Emitted with AccountOptions::usesOwnTokens if syncing needs an access token: after open() and
+    /// signInAs(), and after the server has rejected a token with 401. Respond to \p request now or later.
+    void tokenRequested(const daybook::TokenRequest &request);
+    /// Emitted after this object or syncing has changed the records \p ids or their sync state.
     void recordsChanged(const QList<daybook::RecordId> &ids);
-    /// Emitted if any record of the current account may have changed.
-    void reloaded();
-    /// Emitted if status() or account() may have changed.
-    void statusChanged();
+    void reloaded();      ///< Emitted if any record of the current account may have changed.
+    void statusChanged(); ///< Emitted if the sync status or the username may have changed.
     void workingOfflineChanged(bool offline);
     /// Emitted when no change is ready or in flight and the pull has paused. Remaining changes wait for a
     /// backoff or for the user.
     void idle();
-    /// Emitted if the database or the tokens cannot be accessed in the background. Syncing retries
-    /// automatically.
+    /// Emitted if the file, a snapshot or the tokens cannot be accessed in the background. The library
+    /// retries automatically.
     void failed(const daybook::Error &error);
-    void inspectionChanged(); ///< Emitted after setFaults() or setSingleStepping().
-    /// Emitted for each fault that is applied to a request.
-    void faultHit(const daybook::FaultHit &hit);
-    void trafficChanged();
 
 private:
-    static Error notOpenError();
+    Result<void> runTransaction(const std::function<Result<void>()> &work);
 
-    class Private;
-    std::unique_ptr<Private> d;
+    std::unique_ptr<DatabaseInternals> d;
+    std::unique_ptr<MaintenanceThread> m_maintenance;
 };
 
 } // namespace daybook

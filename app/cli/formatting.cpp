@@ -307,21 +307,6 @@ QString toText(const Attempt &attempt)
     return u"    attempt %1: %2\n"_s.arg(attempt.number).arg(toSingleLine(parts.join(u", "_s)));
 }
 
-QLatin1StringView name(SyncState state)
-{
-    switch (state) {
-    case SyncState::Synced: return "synced"_L1;
-    case SyncState::Pending: return "waiting"_L1;
-    case SyncState::Sending: return "sending"_L1;
-    case SyncState::AwaitingReply: return "awaiting_confirmation"_L1;
-    case SyncState::RetryWaiting: return "retry_waiting"_L1;
-    case SyncState::NeedsAttention: return "needs_attention"_L1;
-    case SyncState::Conflict: return "conflict"_L1;
-    case SyncState::LocalOnly: return "local_only"_L1;
-    }
-    return {};
-}
-
 QJsonObject toJson(const Record &record, const TrackerList &trackers)
 {
     QJsonObject object = toJson(record.collection, record.fields);

@@ -55,8 +55,6 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
 /// Describes the \p fields of any record on one line, without a line feed.
 QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers);
-/// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.
-QLatin1StringView name(SyncState state);
 /// Returns the English name of \p day in lowercase. Monday is 1.
 QString weekdayName(int day);
 /// Returns \p instant in RFC 3339 format, in UTC.

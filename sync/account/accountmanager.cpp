@@ -3,7 +3,9 @@
 #include "sync/account/accountclient.h"
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/authclient.h"
+#include "sync/account/owntokens.h"
 #include "sync/account/servercomparison.h"
+#include "sync/core/account/serveraddress.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/logging.h"
 #include "sync/internal/protocol/problem.h"
@@ -37,6 +39,8 @@ template<typename Work>
 auto AccountManagerPrivate::read(const Work &work) const
     -> std::invoke_result_t<Work, const AccountRepository &>
 {
+    if (database.path.isEmpty())
+        return notOpenError();
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     return std::invoke(work, AccountRepository(*connection));
 }
@@ -45,6 +49,8 @@ template<typename Work>
 auto AccountManagerPrivate::write(const Work &work) const
     -> std::invoke_result_t<Work, AccountRepository &, Transaction &>
 {
+    if (database.path.isEmpty())
+        return notOpenError();
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
     AccountRepository accounts(*connection);
     return runInTransaction(*connection,
@@ -52,6 +58,17 @@ auto AccountManagerPrivate::write(const Work &work) const
 }
 
 namespace {
+
+constexpr qsizetype maxAccountIdLength = 128;
+
+Result<QString> checkedAddress(const QString &server)
+{
+    if (const QString address = canonicalServerAddress(server); !address.isEmpty())
+        return address;
+    return Error{
+        ErrorKind::InvalidArgument,
+        errorDetail(QT_TRANSLATE_NOOP("Error", "the server must be a URL such as https://example.org"))};
+}
 
 /// Returns the lock that AccountManager::discardUnsynced() holds, without acquiring it.
 std::unique_ptr<QLockFile> createDiscardLock(const DatabaseHandle &database)
@@ -114,8 +131,8 @@ public:
 
     AccountFuture<SignInResult> signIn()
     {
-        if (m_manager.database.path.isEmpty())
-            finish(AccountError(notOpenError()));
+        if (const auto allowed = checkAllowed(); !allowed)
+            finish(AccountError(allowed.error()));
         else if (!isCanceled())
             m_client.signIn(m_input.server, m_input.username, m_input.password);
         return future();
@@ -123,8 +140,8 @@ public:
 
     AccountFuture<SignInResult> signUp(const QString &displayName, const QString &invitation)
     {
-        if (m_manager.database.path.isEmpty())
-            finish(AccountError(notOpenError()));
+        if (const auto allowed = checkAllowed(); !allowed)
+            finish(AccountError(allowed.error()));
         else
             m_client.signUp(m_input.server, m_input.username, m_input.password, displayName, invitation);
         return future();
@@ -134,6 +151,14 @@ private:
     using Outcome = SignInResult::Outcome;
 
     static constexpr Milliseconds discardPollInterval{100};
+
+    Result<void> checkAllowed() const
+    {
+        if (m_manager.options.usesOwnTokens)
+            return Error{ErrorKind::InvalidArgument,
+                         u"with AccountOptions::usesOwnTokens, call signInAs()"_s};
+        return m_manager.database.path.isEmpty() ? notOpenError() : Result<void>();
+    }
 
     /// Waits for a running discard, because the sync after the sign-in would send its remaining changes.
     void continueAfterDiscard()
@@ -360,6 +385,13 @@ QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, 
     }
     auto *call = new PendingCall<EndedSession>(&q);
     endingSessions.append({account, call, call->future()});
+    const auto markEnded = [id = account.id](AccountRepository &accounts, Transaction &transaction) {
+        return accounts.clearPendingRevocation(transaction, id);
+    };
+    if (options.usesOwnTokens) { // There is nothing to remove, and the keychain could prompt the user.
+        call->finish({write(markEnded)});
+        return call->future();
+    }
     auto *injector = new FaultInjector(*database.clock);
     injector->setFaults(faults);
     auto *client = new AuthClient(createTransport(injector->decorator()), call);
@@ -379,12 +411,9 @@ QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, 
         QObject::connect(client, &AuthClient::failed, call, [finish] { finish(false); });
         client->signOut(account.serverOrigin, *tokens);
     };
-    credentials->load([this, credentials, account, revoke](const Result<std::optional<TokenPair>> &tokens) {
+    credentials->load([this, credentials, markEnded, revoke](const Result<std::optional<TokenPair>> &tokens) {
         // Remove the tokens even if they cannot be read.
-        credentials->clear([this, account, revoke, tokens](const Result<void> &cleared) {
-            const auto markEnded = [&account](AccountRepository &accounts, Transaction &transaction) {
-                return accounts.clearPendingRevocation(transaction, account.id);
-            };
+        credentials->clear([this, markEnded, revoke, tokens](const Result<void> &cleared) {
             const Result<void> removal = cleared ? write(markEnded) : cleared;
             revoke(removal, tokens ? *tokens : std::nullopt);
         });
@@ -394,6 +423,8 @@ QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, 
 
 void AccountManagerPrivate::removeTokens(const Account &account)
 {
+    if (options.usesOwnTokens)
+        return;
     auto *credentials = new CredentialStore(credentialScope(account), &q);
     credentials->clear([credentials](const Result<void> &) { credentials->deleteLater(); });
 }
@@ -505,6 +536,49 @@ AccountFuture<SignInResult> AccountManager::changeServer(const SignInInput &inpu
                                                          const QString &serverAccountId)
 {
     return (new SignInCall(*d, input, serverAccountId))->signIn();
+}
+
+Result<SignInResult> AccountManager::signInAs(const QString &server, const QString &serverAccountId)
+{
+    if (!d->options.usesOwnTokens)
+        return Error{ErrorKind::InvalidArgument, u"signInAs() requires AccountOptions::usesOwnTokens"_s};
+    if (!isHeaderToken(serverAccountId) || serverAccountId.size() > maxAccountIdLength)
+        return Error{ErrorKind::InvalidArgument,
+                     u"an account id must have 1 to 128 printable ASCII characters, and no spaces"_s};
+    Account remote;
+    remote.serverAccountId = serverAccountId;
+    TRY_ASSIGN(remote.serverOrigin, checkedAddress(server));
+    TRY_ASSIGN(Account previous, current());
+    // Snapshots identify an account by its id alone, so two servers must not share an id in one database.
+    TRY_ASSIGN(const auto moved,
+               d->read([&](const AccountRepository &accounts) { return accounts.atOtherAddress(remote); }));
+    if (moved)
+        return SignInResult{SignInResult::Outcome::ServerMoved, remote, *moved};
+    TRY_ASSIGN(const Account account,
+               d->writeAccountChange([&](AccountRepository &accounts, Transaction &transaction) {
+                   return accounts.signIn(transaction, remote);
+               }));
+    previous.signedIn = false;
+    const SignInResult result{SignInResult::Outcome::SignedIn, account, previous};
+    if (d->onSignedIn)
+        TRY(d->onSignedIn(result));
+    Q_EMIT signedIn();
+    return result;
+}
+
+Result<void> AccountManager::changeAddress(const QString &previous, const QString &next)
+{
+    TRY_ASSIGN(const QString from, checkedAddress(previous));
+    TRY_ASSIGN(const QString to, checkedAddress(next));
+    return d->write([&](AccountRepository &accounts, Transaction &transaction) -> Result<void> {
+        TRY_ASSIGN(QList<Account> moved, accounts.serverAccounts());
+        moved.removeIf([&from](const Account &account) { return account.serverOrigin != from; });
+        if (moved.isEmpty())
+            return Error{ErrorKind::NotFound, u"no account has the address %1"_s.arg(from)};
+        for (const Account &account : std::as_const(moved))
+            TRY(accounts.changeServer(transaction, account.id, to));
+        return {};
+    });
 }
 
 Result<void> AccountManager::trustCertificate(const ServerCertificate &certificate)

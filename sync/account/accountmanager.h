@@ -2,6 +2,7 @@
 
 #include <DaybookSync/Account>
 #include <DaybookSync/AccountError>
+#include <DaybookSync/AccountOptions>
 #include <DaybookSync/Credential>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Progress>
@@ -15,35 +16,9 @@
 #include <functional>
 #include <memory>
 
-class QNetworkRequest;
-
 namespace daybook {
 
 class AccountManagerPrivate;
-
-/// Specifies where AccountManager keeps sessions, and how it connects to servers.
-struct AccountOptions
-{
-    /// Selects the location of the session tokens if the system keychain is unavailable.
-    enum class TokenFallback {
-        Memory,      ///< the user must sign in again after a restart
-        PrivateFile, ///< an unencrypted file that only the user can read
-        None,        ///< the sign-in fails with AccountError::Reason::NoKeychain
-    };
-
-    TokenFallback tokenFallback = TokenFallback::Memory;
-    /// Names the keychain service, and the folder of the token files in the user's configuration folder. The
-    /// default is QCoreApplication::applicationName(). Changing the name signs the users out.
-    QString applicationName = {};
-    /// Separates the sessions of several databases. The default is the absolute path of the database, so a
-    /// copy of the file has no session. Changing the scope signs the users out.
-    QString sessionScope = {};
-    /// The file of AccountManager::trustCertificate(). The default is next to the database.
-    QString certificatesPath = {};
-    /// Called before each request, for example to add a header for a proxy or to set a QSslConfiguration. The
-    /// library's own URL, headers and attributes take precedence. Runs in several threads at the same time.
-    std::function<void(QNetworkRequest &)> prepareRequest = {};
-};
 
 /// The input of a sign-in or sign-up.
 struct SignInInput
@@ -149,6 +124,12 @@ public:
     /// Works like signIn(), but moves the account with \p serverAccountId to the server of \p input. Its
     /// records and unsynced changes are kept. Neither address receives the tokens of the other.
     AccountFuture<SignInResult> changeServer(const SignInInput &input, const QString &serverAccountId);
+    /// Makes the account \p serverAccountId of \p server current without a request; see Database::signInAs().
+    /// The outcome is SignedIn or ServerMoved.
+    Result<SignInResult> signInAs(const QString &server, const QString &serverAccountId);
+    /// Moves all accounts from the address \p previous to \p next, without their tokens. Call
+    /// Database::reload() afterward. Fails with NotFound if no account has that address.
+    Result<void> changeAddress(const QString &previous, const QString &next);
     /// Trusts \p certificate permanently. Call this only after the user has confirmed its fingerprint. See
     /// AccountError::untrustedCertificate and ServiceStatus::untrustedCertificate.
     Result<void> trustCertificate(const ServerCertificate &certificate);

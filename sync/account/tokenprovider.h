@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/account/tokensource.h"
 #include "sync/account/tokenstore.h"
 #include "sync/core/account/account.h"
 #include "sync/core/clock.h"
@@ -17,56 +18,26 @@ class QLockFile;
 
 namespace daybook {
 
-/// The result of requesting an access token from TokenProvider.
-struct TokenResult
-{
-    enum class Kind {
-        Token,        ///< accessToken is set
-        SessionEnded, ///< the tokens are missing or revoked; the user must sign in again
-        NotReachable, ///< the refresh request could not be sent
-        Unavailable,  ///< the refresh failed temporarily; retryAfter may be set
-        StoreFailed,  ///< the TokenStore failed
-    };
-
-    Kind kind = Kind::SessionEnded;
-    QString accessToken;
-    std::optional<Milliseconds> retryAfter;
-    Error error{};                                           ///< set for all kinds except Token
-    std::optional<ServerCertificate> untrustedCertificate{}; ///< may be set for NotReachable
-
-    bool operator==(const TokenResult &) const = default;
-};
-
-/// Provides the access token of one account and refreshes it on demand.
+/// Provides the access token of a password session, and refreshes it on demand.
 ///
 /// Only a 401 response marks a token as expired; the local clock never does. Concurrent callers share one
 /// refresh request, and a lock file serializes refreshes across processes. New tokens are stored before use.
 ///
-/// Use it only in the worker's thread. Handlers are called from the event loop and must not destroy this
-/// object. The destructor aborts a refresh without calling the handlers.
-class TokenProvider
+/// The session ends if a token is rejected within a minute of its refresh and markAccepted() was not called
+/// for it.
+class TokenProvider final : public TokenSource
 {
 public:
-    using Handler = std::function<void(const TokenResult &)>;
-
     /// \p transport, \p tokenStore and \p clock must outlive this object.
     TokenProvider(Account account, Transport &transport, TokenStore &tokenStore,
                   std::unique_ptr<AbstractTimer> timer, const Clock &clock);
-    ~TokenProvider();
-    TokenProvider(const TokenProvider &) = delete;
-    TokenProvider &operator=(const TokenProvider &) = delete;
+    ~TokenProvider() override;
+    Q_DISABLE_COPY_MOVE(TokenProvider)
 
-    /// Calls \p handler with the current access token, loading it from the TokenStore if necessary.
-    void requestToken(Handler handler);
-    /// Reports that the server rejected \p accessToken with 401, and calls \p handler with a newer token.
-    ///
-    /// The session ends if a token is rejected within a minute of its refresh and markAccepted() was not
-    /// called for it.
-    void requestTokenAfterRejection(const QString &accessToken, Handler handler);
-    /// Reports that the server responded to \p accessToken with a status other than 401.
-    void markAccepted(const QString &accessToken);
-    /// Discards the cached tokens and aborts any refresh. Call this after the user has signed in again.
-    void reset();
+    void requestToken(Handler handler) override;
+    void requestTokenAfterRejection(const QString &accessToken, Handler handler) override;
+    void markAccepted(const QString &accessToken) override;
+    void reset() override;
 
 private:
     void enqueue(Handler handler);

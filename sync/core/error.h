@@ -1,6 +1,9 @@
 #pragma once
 
+#include <DaybookSync/Global>
+
 #include <QDebug>
+#include <QMetaType>
 #include <QString>
 
 namespace daybook {
@@ -28,8 +31,13 @@ enum class ErrorKind {
 
 /// An error category with a description, which must not contain secrets. The description is translated in the
 /// context `Error` if a user can cause the error, except for the parts that come from the server or SQLite.
-struct Error
+struct DAYBOOKSYNC_EXPORT Error
 {
+    Q_GADGET
+    Q_PROPERTY(QString detail MEMBER detail)
+    Q_PROPERTY(QString code MEMBER code)
+
+public:
     ErrorKind kind = ErrorKind::Internal;
     QString detail;
     QString code = {}; ///< the protocol or client error code, if any

@@ -35,11 +35,16 @@ UuidId<Tag> UuidId<Tag>::random(Random &random)
 }
 
 template<typename Tag>
-UuidId<Tag> UuidId<Tag>::timeOrdered(Random &random, Instant now)
+UuidId<Tag> UuidId<Tag>::timeOrdered(Random &random, Instant now, const UuidId &previous)
 {
-    const quint64 high =
-        (static_cast<quint64>(toEpochMilliseconds(now)) << 16U) | (random.next64() & 0xFFFFU);
-    return UuidId(makeUuid(7, high, random.next64()));
+    const auto time = static_cast<quint64>(toEpochMilliseconds(now));
+    const quint64 high = (time << 16U) | (random.next64() & 0xFFFFU);
+    const quint64 low = random.next64();
+    const QUuid &last = previous.uuid();
+    if (previous.isNull() || ((quint64{last.data1} << 16U) | last.data2) != time)
+        return UuidId(makeUuid(7, high, low));
+    const quint64 increment = 1 + (low & 0xFF'FFFFU);
+    return UuidId(makeUuid(7, (time << 16U) | last.data3, qFromBigEndian<quint64>(last.data4) + increment));
 }
 
 template<typename Tag>
@@ -63,11 +68,12 @@ std::optional<UuidId<Tag>> UuidId<Tag>::fromString(QStringView text)
 }
 
 template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::random(Random &);
-template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::timeOrdered(Random &, Instant);
+template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::timeOrdered(Random &, Instant, const RecordId &);
 template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::derived(Instant, const QByteArray &);
 template DAYBOOKSYNC_EXPORT std::optional<RecordId> UuidId<RecordIdTag>::fromString(QStringView);
 template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::random(Random &);
-template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::timeOrdered(Random &, Instant);
+template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::timeOrdered(Random &, Instant,
+                                                                            const OperationId &);
 template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::derived(Instant, const QByteArray &);
 template DAYBOOKSYNC_EXPORT std::optional<OperationId> UuidId<OperationIdTag>::fromString(QStringView);
 

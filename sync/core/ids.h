@@ -30,7 +30,9 @@ public:
     static UuidId random(Random &random);
     /// Generates a version 7 UUID (RFC 9562), which starts with the time \p now. Such ids are adjacent in a
     /// database index, so a batch of them changes few pages.
-    static UuidId timeOrdered(Random &random, Instant now);
+    ///
+    /// If \p previous has the same time, the result follows it by a random increment (section 6.2, method 2).
+    static UuidId timeOrdered(Random &random, Instant now, const UuidId &previous = {});
     /// Returns a version 8 UUID (RFC 9562) that consists of \p time and 74 bits of the SHA-256 hash of
     /// \p content. Devices that import the same data therefore choose the same id.
     static UuidId derived(Instant time, const QByteArray &content);

@@ -2,6 +2,7 @@
 
 #include "sync/itemmodels/rowupdate.h"
 #include "sync/record/querydata.h"
+#include "sync/record/recordsource.h"
 
 #include <QCache>
 #include <QElapsedTimer>
@@ -37,17 +38,22 @@ qsizetype maxImmediateChanges(qsizetype rowCount)
 
 struct AbstractRecordModel::Private
 {
+    using Records = QHash<RecordId, Record>;
+
     explicit Private(AbstractRecordModel &model) : q(model) {}
+
+    Records cachedRecords(const QList<RecordId> &ids) const;
 
     std::optional<Record> readRecord(const RecordId &id);
     void loadPage(int row);
     void reportError(const Error &error);
     Result<QList<Record>> updateCache(const QList<RecordId> &ids);
 
-    void updateRow(const RecordId &id, const std::optional<Record> &record);
+    void updateRow(const RecordId &id, const std::optional<Record> &record, const Records &previous);
     int sortedRow(const Record &record, int currentRow);
 
     void scheduleScan();
+    void cancelScan();
     void startScan();
     void finishScan();
     RowUpdate withKeptRows(const RowUpdate &update);
@@ -66,7 +72,6 @@ struct AbstractRecordModel::Private
     bool isCacheStale = false;
     bool needsScan = false;
     bool isScanning = false;
-    bool isApplyingScan = false;
     QThreadPool scanThread; ///< separate from the global pool, which an import can occupy for minutes
     QFutureWatcher<Result<RowUpdate>> scanWatcher;
     QElapsedTimer scanDuration;
@@ -159,9 +164,14 @@ int AbstractRecordModel::rowCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : static_cast<int>(d->rowIds.size()) + d->blankRowCount;
 }
 
-bool AbstractRecordModel::isApplyingScan() const { return d->isApplyingScan; }
+void AbstractRecordModel::setIds(const QList<RecordId> &ids)
+{
+    d->cancelScan();
+    d->applyUpdate(RowUpdate::between(d->rowIds, ids));
+    d->scheduleScan();
+}
 
-void AbstractRecordModel::emitRowsChanged(int first, int last)
+void AbstractRecordModel::emitRowsChanged(int first, int last, const QHash<RecordId, Record> &)
 {
     if (first <= last)
         Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1));
@@ -183,12 +193,13 @@ void AbstractRecordModel::recordsChanged(const QList<RecordId> &ids)
         reloadRecords(ids);
         return;
     }
+    const Private::Records previous = d->cachedRecords(ids);
     const auto records = d->updateCache(ids);
     if (!records)
         return;
     for (const RecordId &id : ids) {
         const auto changed = std::ranges::find(*records, id, &Record::id);
-        d->updateRow(id, changed == records->end() ? std::nullopt : std::optional(*changed));
+        d->updateRow(id, changed == records->end() ? std::nullopt : std::optional(*changed), previous);
     }
     // An immediate update can be misplaced by other changes that have not been reported yet.
     d->scheduleScan();
@@ -198,13 +209,14 @@ void AbstractRecordModel::reloadRecords(const QList<RecordId> &ids)
 {
     QList<RecordId> cachedIds = ids;
     cachedIds.removeIf([this](const RecordId &id) { return !d->cache.contains(id); });
+    const Private::Records previous = d->cachedRecords(ids.size() == 1 ? ids : d->cache.keys());
     if (!d->updateCache(cachedIds))
         return;
     if (ids.size() == 1) {
         if (const int row = rowOf(ids.first()); row >= 0)
-            emitRowsChanged(row, row);
+            emitRowsChanged(row, row, previous);
     } else if (!cachedIds.isEmpty() || d->hasEvicted) {
-        emitRowsChanged(0, rowCount() - 1);
+        emitRowsChanged(0, rowCount() - 1, previous);
     }
     d->scheduleScan();
 }
@@ -216,6 +228,17 @@ void AbstractRecordModel::refresh()
 }
 
 // --- Reading ---------------------------------------------------------------------------------------------
+
+AbstractRecordModel::Private::Records
+AbstractRecordModel::Private::cachedRecords(const QList<RecordId> &ids) const
+{
+    Records records;
+    for (const RecordId &id : ids) {
+        if (const std::optional<Record> *cached = cache.object(id); cached && *cached)
+            records.insert(id, **cached);
+    }
+    return records;
+}
 
 /// Reads one record without caching it.
 std::optional<Record> AbstractRecordModel::Private::readRecord(const RecordId &id)
@@ -236,12 +259,8 @@ void AbstractRecordModel::Private::loadPage(int row)
     const auto records = updateCache(ids);
     if (!records || records->size() == ids.size())
         return;
-    const QHash<RecordId, Record> kept = q.keptRecords();
     for (const RecordId &id : std::as_const(ids)) {
-        std::optional<Record> &cached = *cache.object(id);
-        if (!cached && kept.contains(id))
-            cached = kept.value(id);
-        else if (!cached) // The record was deleted, and the change has not been reported.
+        if (!*cache.object(id)) // The record was deleted, and the change has not been reported.
             q.refresh();
     }
 }
@@ -256,8 +275,15 @@ Result<QList<Record>> AbstractRecordModel::Private::updateCache(const QList<Reco
         reportError(records.error());
         return records;
     }
+    Records missing = records->size() < ids.size() ? q.keptRecords() : Records();
     for (const Record &record : std::as_const(*records)) {
+        missing.remove(record.id);
         if (auto *cached = cache.object(record.id))
+            *cached = record;
+    }
+    for (const Record &record : std::as_const(missing)) {
+
+        if (auto *cached = ids.contains(record.id) ? cache.object(record.id) : nullptr)
             *cached = record;
     }
     return records;
@@ -278,7 +304,8 @@ void AbstractRecordModel::Private::reportError(const Error &error)
 // --- Single changes --------------------------------------------------------------------------------------
 
 /// Inserts, moves or removes the row of \p id. \p record is empty if the record no longer exists.
-void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::optional<Record> &record)
+void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::optional<Record> &record,
+                                             const Records &previous)
 {
     const int from = q.rowOf(id);
     int to = record && query.matches(*record) ? sortedRow(*record, from) : -1;
@@ -286,11 +313,8 @@ void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::opti
         to = from;
         hasKeptRows = true;
     }
-    if (from != to && isScanning) {
-        // The scan would compute its update for the previous rows.
-        scanWatcher.cancel();
-        scanDelay.start(minScanDelay);
-    }
+    if (from != to)
+        cancelScan();
     if (from < 0 && to >= 0) {
         q.beginInsertRows({}, to, to);
         rowIds.append(id); // The spare capacity is at the end, so inserting a first row would reallocate.
@@ -308,7 +332,7 @@ void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::opti
         q.endMoveRows();
     }
     if (from >= 0 && to >= 0)
-        q.emitRowsChanged(to, to);
+        q.emitRowsChanged(to, to, previous);
 }
 
 /// Returns the row that \p record should have. \p currentRow is -1 if it has no row.
@@ -345,6 +369,15 @@ void AbstractRecordModel::Private::scheduleScan()
         scanDelay.start(minScanDelay);
 }
 
+/// Call this before rows change, because a running scan computes its update for the previous rows.
+void AbstractRecordModel::Private::cancelScan()
+{
+    if (!isScanning)
+        return;
+    scanWatcher.cancel();
+    scanDelay.start(minScanDelay);
+}
+
 void AbstractRecordModel::Private::startScan()
 {
     if (isScanning || !std::exchange(needsScan, false) || !source)
@@ -379,13 +412,12 @@ void AbstractRecordModel::Private::finishScan()
         return;
     }
     rowOrder = query;
-    isApplyingScan = true;
     applyUpdate(withKeptRows(*update));
     if (std::exchange(isCacheStale, false)) {
+        const Records previous = cachedRecords(cache.keys());
         cache.clear();
-        q.emitRowsChanged(0, q.rowCount() - 1);
+        q.emitRowsChanged(0, q.rowCount() - 1, previous);
     }
-    isApplyingScan = false;
     Q_EMIT q.loaded();
 }
 

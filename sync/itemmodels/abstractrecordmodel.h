@@ -1,7 +1,6 @@
 #pragma once
 
 #include <DaybookSync/Query>
-#include <DaybookSync/RecordSource>
 
 #include <QAbstractTableModel>
 #include <QHash>
@@ -10,6 +9,8 @@
 #include <memory>
 
 namespace daybook {
+
+class RecordSource;
 
 /// Provides one row for each record that a Query selects. A subclass provides the columns; see RecordModel.
 ///
@@ -62,6 +63,7 @@ Q_SIGNALS:
     void readFailed(const daybook::Error &error);
 
 protected:
+    /// \cond
     explicit AbstractRecordModel(QObject *parent);
 
     /// Replaces all rows with the first rows of \p query. Call it in a constructor, or between
@@ -72,15 +74,18 @@ protected:
     void applyQuery(const Query &query);
     /// Works like recordsChanged(), but leaves inserting, moving and removing rows to the next scan.
     void reloadRecords(const QList<RecordId> &ids);
-    /// Returns true while the model emits the signals for the result of a scan, except for loaded().
-    bool isApplyingScan() const;
-    /// Emits dataChanged() for the rows from \p first to \p last. Does nothing if the range is empty.
-    virtual void emitRowsChanged(int first, int last);
+    /// Replaces the list of rows with \p ids immediately. The next scan removes an id that the query does not
+    /// select, unless keptRecords() contains it.
+    void setIds(const QList<RecordId> &ids);
+    /// Emits dataChanged() for the rows from \p first to \p last. \p previous has the records that were
+    /// cached for these rows before the change.
+    virtual void emitRowsChanged(int first, int last, const QHash<RecordId, Record> &previous);
     /// Returns the last known state of the records that keep their rows even if the query no longer selects
-    /// them.
+    /// them. The model shows that state if the source lacks the record.
     virtual QHash<RecordId, Record> keptRecords() const;
     /// Schedules the removal of unneeded rows. Call this if keptRecords() may have lost a record.
     void releaseKeptRows();
+    /// \endcond
 
 private:
     struct Private;

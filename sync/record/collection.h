@@ -52,7 +52,7 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// An optional check for rules that involve several fields. It can be called in any thread.
     Result<void> (*validate)(const Fields &) = nullptr;
     /// Set this function if the ids are derived from a natural key, so that two devices can create the same
-    /// record with RecordStore::apply(). It returns the state that applies while the record with \p fields
+    /// record. It returns the state that applies while the record with \p fields
     /// does not exist, which is the merge base of such creations. It can be called in any thread.
     Fields (*implicitState)(const Fields &fields) = nullptr;
     QList<DerivedField> derivedFields = {};
@@ -79,24 +79,5 @@ struct DAYBOOKSYNC_EXPORT Collection
 
     bool operator==(const Collection &) const = default;
 };
-
-/// Returns \p fields as a JSON object in canonical form: no whitespace, members in ascending order, times in
-/// RFC 3339, and decimals without exponents or trailing zeros.
-DAYBOOKSYNC_EXPORT QByteArray encodeFields(const Fields &fields);
-/// Returns \p value as JSON in the form of encodeFields().
-DAYBOOKSYNC_EXPORT QByteArray encodeFieldValue(const FieldValue &value);
-
-/// Parses the JSON object \p json. Members that are null or empty text are omitted.
-///
-/// The values are not validated. \p collection only decides which strings are times, so a field that it does
-/// not describe is encoded again without loss. Fails with InvalidArgument if \p json is not an object.
-DAYBOOKSYNC_EXPORT Result<Fields> decodeFields(const Collection &collection, const QByteArray &json);
-/// Parses a JSON array of objects, each like decodeFields().
-DAYBOOKSYNC_EXPORT Result<QList<Fields>> decodeFieldsList(const Collection &collection,
-                                                          const QByteArray &json);
-
-/// Validates \p fields for saving, including their size, and returns them with each JsonText in canonical
-/// form. The error names the field.
-DAYBOOKSYNC_EXPORT Result<Fields> prepareFields(const Collection &collection, const Fields &fields);
 
 } // namespace daybook

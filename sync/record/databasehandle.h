@@ -10,7 +10,7 @@ namespace daybook {
 /// Identifies a database and one of its accounts. Holds no connection, so it can be copied to any thread.
 ///
 /// Functions that take a handle open their own connection in the calling thread, and see the changes of
-/// other threads and processes. To work on records in a worker thread, pass a handle to RecordStore::open().
+/// other threads and processes. To work on records in a worker thread, pass a handle to Database::open().
 struct DatabaseHandle
 {
     QString path; ///< the SQLite file

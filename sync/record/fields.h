@@ -15,7 +15,7 @@ namespace daybook {
 /// A serialized JSON array or object, or a number that Decimal cannot represent.
 struct JsonText
 {
-    QByteArray json; ///< UTF-8; RecordStore converts it to the canonical form of encodeFields()
+    QByteArray json; ///< UTF-8; it is stored without whitespace, and with sorted members
 
     bool operator==(const JsonText &) const = default;
 };

@@ -2,12 +2,14 @@
 
 #include <DaybookSync/Attempt>
 #include <DaybookSync/Collection>
+#include <DaybookSync/SyncState>
 
 #include <QByteArray>
 #include <QString>
 
 #include <array>
 #include <optional>
+#include <span>
 
 namespace daybook {
 
@@ -108,5 +110,14 @@ struct OperationChange
     /// operation has passed through in the meantime.
     QList<Attempt> attempts;
 };
+
+/// Returns the status of a record with the operations \p unfinished, oldest first.
+///
+/// The first operation determines the status, because it blocks the others. Set \p localOnly if the record
+/// belongs to the local-only account.
+DAYBOOKSYNC_EXPORT SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
+
+/// Returns true if the outcome of \p operation is unknown, so the server may have applied it.
+DAYBOOKSYNC_EXPORT bool isAwaitingResponse(const Operation &operation);
 
 } // namespace daybook

@@ -22,9 +22,11 @@ struct QueryData;
 ///     Query("inspections").where("site", Query::Equal, "North").orderBy("due").limit(10)
 ///
 /// A query is checked when it runs. An unknown field, or a value that does not fit the type of its field, is
-/// an error that names the field.
+/// an error that names the field. In QML, start with Database::query().
 class DAYBOOKSYNC_EXPORT Query
 {
+    Q_GADGET
+
 public:
     static constexpr int noLimit = std::numeric_limits<int>::max();
     /// The name that orders by SyncState in orderBy().
@@ -43,6 +45,7 @@ public:
         EqualIgnoringCase, ///< for text; see foldCase()
         Contains,          ///< a set of texts has this element
     };
+    Q_ENUM(Operator)
 
     /// Selects among the records that were deleted on this device, but not yet on the server.
     enum Deletions {
@@ -50,6 +53,7 @@ public:
         UnresolvedDeletions, ///< those that are in conflict or need attention
         AllDeletions,
     };
+    Q_ENUM(Deletions)
 
     /// The values that one record has for a list of fields, in the order of that list.
     using Values = std::span<const FieldValue>;
@@ -59,7 +63,7 @@ public:
     using SearchedText = std::function<QString(Values)>;
 
     /// Selects all records of \p collection in ascending order of their ids. For generated ids, this is the
-    /// order of creation.
+    /// order of creation, also within a transaction.
     explicit Query(const QString &collection = {});
     Query(const Query &other);
     Query &operator=(const Query &other);
@@ -67,15 +71,16 @@ public:
 
     QString collection() const;
 
-    [[nodiscard]] Query where(const QString &field, Operator op, const QVariant &value) const;
+    [[nodiscard]] Q_INVOKABLE daybook::Query where(const QString &field, daybook::Query::Operator op,
+                                                   const QVariant &value) const;
     /// Selects the records that are in one of \p states.
     [[nodiscard]] Query whereSyncState(const QList<SyncState> &states) const;
     /// Selects the records whose SyncStatus::errorCode is \p code.
     [[nodiscard]] Query whereErrorCode(const QString &code) const;
-    [[nodiscard]] Query including(Deletions deletions) const;
+    [[nodiscard]] Q_INVOKABLE daybook::Query including(daybook::Query::Deletions deletions) const;
     /// Selects the records in which each of \p words occurs in a text field, ignoring case and accents.
     /// Replaces an earlier search. A search reads all records that meet the other conditions.
-    [[nodiscard]] Query search(const QString &words) const;
+    [[nodiscard]] Q_INVOKABLE daybook::Query search(const QString &words) const;
     /// Searches only the \p text that results from \p fields, for example to find a name instead of an id.
     [[nodiscard]] Query search(const QString &words, const QStringList &fields,
                                const SearchedText &text) const;
@@ -87,13 +92,14 @@ public:
     /// SQLite provides the last order if it is by a number, date, time or Boolean. Equal
     /// records then follow the order in which this device stored them, in the same direction. With an index,
     /// the first records are found without reading the others. Any other order reads all selected records.
-    [[nodiscard]] Query orderBy(const QString &field, Qt::SortOrder direction = Qt::AscendingOrder) const;
+    [[nodiscard]] Q_INVOKABLE daybook::Query orderBy(const QString &field,
+                                                     Qt::SortOrder direction = Qt::AscendingOrder) const;
     /// Orders by the \p key that results from \p fields. Reads all selected records.
     [[nodiscard]] Query orderBy(const QStringList &fields, Qt::SortOrder direction, const SortKey &key) const;
     /// Removes the effect of all orderBy() calls.
     [[nodiscard]] Query unordered() const;
     /// Selects only the first \p count records. If several limits are set, the lowest applies.
-    [[nodiscard]] Query limit(int count) const;
+    [[nodiscard]] Q_INVOKABLE daybook::Query limit(int count) const;
 
     /// Returns true if the query is valid and \p record meets its conditions. Ignores limit().
     bool matches(const Record &record) const;

@@ -33,7 +33,7 @@ struct DAYBOOKSYNC_EXPORT Record
     /// The fields in which the user must choose a side while the state is SyncState::Conflict. The list is
     /// empty if one side deleted the record.
     QStringList conflictingFields = {};
-    AccountId account = {}; ///< the account from which a RecordReader has read the record
+    AccountId account = {}; ///< the account from which the record was read
 
     /// Returns the field \p name as Field::toVariant() converts it, or a null QVariant if it is absent.
     QVariant value(const QString &name) const;
@@ -46,17 +46,6 @@ struct DAYBOOKSYNC_EXPORT Record
 
 DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Record &record);
 
-/// An edit of a record, together with the merge base that is needed to detect concurrent changes.
-///
-/// Fields that the collection does not describe keep their values, even if `fields` omits them.
-struct RecordEdit
-{
-    RecordId id;
-    Fields base;                       ///< the fields when the editor was opened
-    std::optional<qint64> baseVersion; ///< the server version at that time, if any
-    Fields fields;
-};
-
 /// A record in the change feed that was not applied because its collection's descriptor rejects it.
 struct InvalidRecord
 {
@@ -68,26 +57,12 @@ struct InvalidRecord
     bool operator==(const InvalidRecord &) const = default;
 };
 
-/// A record for RecordStore::insert().
-struct NewRecord
-{
-    RecordId id; ///< null to generate an id
-    Fields fields;
-};
-
-/// Describes whether an account uses a record id, as far as this device knows.
-enum class IdState {
-    Unused,
-    Present, ///< a record has the id; this includes a deletion that is in conflict
-    Deleted, ///< the local-only account remembers only the deletions of RecordId::derived() ids
-};
-
 /// Specifies the treatment of a new record whose id is already in use.
 struct InsertPolicy
 {
-    /// Applies to IdState::Present.
+    /// Applies if a record has the id.
     enum class IfPresent { Keep, Overwrite };
-    /// Applies to IdState::Deleted.
+    /// Applies if the record with the id has been deleted.
     enum class IfDeleted {
         Skip,
         Restore,
@@ -116,11 +91,33 @@ struct InsertPolicy
 /// The effect of inserting one record.
 enum class InsertOutcome { Created, Restored, Overwritten, Kept, Skipped };
 
-/// The id and the effect of an inserted record.
-struct InsertResult
+/// Specifies the side of a conflict that the user keeps.
+enum class KeptVersion {
+    Local,
+    Remote,
+    Both, ///< the record takes the server state, and the local state, unless deleted, becomes a new record
+};
+
+/// The reason why a revision was replaced. The values are stored in the database and must not change.
+enum class RevisionReason {
+    Edited = 0,
+    Deleted = 1,
+    Merged = 2,           ///< a three-way merge applied changes from the server
+    ChangedRemotely = 3,  ///< another device changed the record
+    Discarded = 4,        ///< the user discarded the change
+    ConflictResolved = 5, ///< the revision is the losing side of a conflict
+    BulkInsertUndone = 6, ///< the user undid the bulk insertion that added the record
+};
+
+/// An earlier state of a record.
+struct Revision
 {
-    RecordId id;
-    InsertOutcome outcome = InsertOutcome::Created;
+    RevisionReason reason = RevisionReason::Edited;
+    Instant replacedAt;
+    std::optional<qint64> version; ///< the server version at that time
+    Fields fields;
+
+    bool operator==(const Revision &) const = default;
 };
 
 } // namespace daybook

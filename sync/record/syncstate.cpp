@@ -4,6 +4,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 SyncState syncStateFor(const Operation &operation)
@@ -43,6 +45,21 @@ SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnl
     if (head.state == OperationState::RetryWaiting && head.backoffStartedAt)
         status.nextAttemptAt = *head.backoffStartedAt + head.backoffDuration;
     return status;
+}
+
+QLatin1StringView name(SyncState state)
+{
+    switch (state) {
+    case SyncState::Synced: return "synced"_L1;
+    case SyncState::Pending: return "waiting"_L1;
+    case SyncState::Sending: return "sending"_L1;
+    case SyncState::AwaitingReply: return "awaiting_confirmation"_L1;
+    case SyncState::RetryWaiting: return "retry_waiting"_L1;
+    case SyncState::NeedsAttention: return "needs_attention"_L1;
+    case SyncState::Conflict: return "conflict"_L1;
+    case SyncState::LocalOnly: return "local_only"_L1;
+    }
+    return {};
 }
 
 } // namespace daybook

@@ -5,11 +5,8 @@
 #include <QString>
 
 #include <optional>
-#include <span>
 
 namespace daybook {
-
-struct Operation;
 
 /// The sync state that a record's badge shows.
 ///
@@ -37,14 +34,9 @@ struct SyncStatus
     bool operator==(const SyncStatus &) const = default;
 };
 
-/// Returns the status of a record with the operations \p unfinished, oldest first.
-///
-/// The first operation determines the status, because it blocks the others. Set \p localOnly if the record
-/// belongs to the local-only account.
-DAYBOOKSYNC_EXPORT SyncStatus deriveSyncStatus(std::span<const Operation> unfinished, bool localOnly);
-
-/// Returns true if the outcome of \p operation is unknown, so the server may have applied it.
-DAYBOOKSYNC_EXPORT bool isAwaitingResponse(const Operation &operation);
+/// Returns the identifier of \p state for QML and machine-readable output: `synced`, `waiting`, `sending`,
+/// `awaiting_confirmation`, `retry_waiting`, `needs_attention`, `conflict` or `local_only`.
+DAYBOOKSYNC_EXPORT QLatin1StringView name(SyncState state);
 
 constexpr bool isUnsynced(SyncState state)
 {

@@ -34,15 +34,6 @@ Result<const Collection *> findCollection(const Schema &schema, const QString &n
     return Error{ErrorKind::InvalidArgument, u"the schema has no collection \"%1\""_s.arg(name)};
 }
 
-/// Two accounts can have records with the same id.
-Result<void> checkOwner(const Account &account, const Record &record)
-{
-    if (record.account == account.id || record.account == AccountId())
-        return {};
-    return Error{ErrorKind::InvalidArgument,
-                 errorDetail(QT_TRANSLATE_NOOP("Error", "the record belongs to another account"))};
-}
-
 Error unseenChangeError()
 {
     return {ErrorKind::Stale, errorDetail(QT_TRANSLATE_NOOP(
@@ -444,10 +435,18 @@ Result<void> RecordStore::Private::edit(Transaction &transaction, WriteEffects &
     return {};
 }
 
+Result<void> RecordStore::checkOwner(const Record &record) const
+{
+    if (record.account == account().id || record.account == AccountId())
+        return {};
+    return Error{ErrorKind::InvalidArgument,
+                 errorDetail(QT_TRANSLATE_NOOP("Error", "the record belongs to another account"))};
+}
+
 Result<void> RecordStore::update(const Record &record, const QVariantMap &changes)
 {
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
-        TRY(checkOwner(account(), record));
+        TRY(checkOwner(record));
         TRY_ASSIGN(const Record current, d->writer.visibleRecord(record.id));
         TRY_ASSIGN(const Fields base, withOwnEdits(*d->context, record, current));
         TRY_ASSIGN(const Fields fields, record.collection.toFields(changes, base));
@@ -478,7 +477,7 @@ Result<void> RecordStore::replayEdit(const RecordId &id, const Fields &fields, q
 Result<void> RecordStore::removeRecord(const Record &record)
 {
     return d->write([&](Transaction &, WriteEffects &) -> Result<void> {
-        TRY(checkOwner(account(), record));
+        TRY(checkOwner(record));
         TRY_ASSIGN(const Record current, d->writer.visibleRecord(record.id));
         TRY_ASSIGN(const Fields seen, withOwnEdits(*d->context, record, current));
         if (!differingFields(seen, current.fields).isEmpty())
@@ -582,7 +581,7 @@ Result<void> RecordStore::Private::resolve(Transaction &transaction, WriteEffect
 Result<void> RecordStore::resolve(const Record &record, KeptVersion kept)
 {
     return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
-        TRY(checkOwner(account(), record));
+        TRY(checkOwner(record));
         TRY_ASSIGN(const auto conflict, d->conflictOf(record.id));
         if (!conflict)
             return Error{ErrorKind::Stale,

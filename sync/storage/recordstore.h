@@ -45,6 +45,8 @@ public:
 
     /// Fails with the cause, such as DiskFull or StoreReadOnly, if the file could be opened only for reading.
     Result<void> checkWritable() const;
+    /// Fails with InvalidArgument if \p record is from another account, which can have the same ids.
+    Result<void> checkOwner(const Record &record) const;
 
     /// Runs \p work, which returns void or Result<void>, so that its changes are stored together or not at
     /// all.

@@ -6,10 +6,13 @@ add_library(daybook_widgets STATIC
   queuemodel.cpp queuemodel.h
   queueview.cpp queueview.h
   recorddelegate.cpp recorddelegate.h
+  recordform.cpp recordform.h
+  syncbadge.h
   syncbadgedelegate.cpp syncbadgedelegate.h
   syncinspector.cpp syncinspector.h
   trafficmodel.cpp trafficmodel.h
   trafficview.cpp trafficview.h
+  widgetbinding.cpp widgetbinding.h
   ../internal/texts/attempttext.cpp ../internal/texts/attempttext.h
   ../internal/texts/faulttext.cpp ../internal/texts/faulttext.h
   ../internal/texts/problemtext.cpp ../internal/texts/problemtext.h

@@ -1,17 +1,11 @@
 #include "sync/widgets/recorddelegate.h"
 
-#include "sync/itemmodels/edittoken.h"
 #include "sync/itemmodels/recordmodel.h"
+#include "sync/widgets/recordform.h"
 
-#include <QComboBox>
-#include <QDataWidgetMapper>
-#include <QDateTimeEdit>
+#include <QAbstractItemView>
+#include <QAbstractProxyModel>
 #include <QItemEditorFactory>
-#include <QKeyEvent>
-#include <QMetaProperty>
-#include <QPointer>
-#include <QSharedPointer>
-#include <QSpinBox>
 
 namespace daybook {
 
@@ -19,96 +13,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Dynamic properties of an editor: the text of its cell, and its own value, when it was filled.
-constexpr char cellTextProperty[] = "daybookCellText";
-constexpr char initialValueProperty[] = "daybookInitialValue";
-constexpr char editTokenProperty[] = "daybookEditToken"; // see RecordModel::EditTokenRole
-constexpr char followsResetProperty[] = "daybookFollowsReset";
-
-bool isEmptySpinBox(const QObject &editor) { return editor.property("cleanText") == QVariant(u""_s); }
-
-bool showsAbsentDate(const QDateTimeEdit &edit)
+QModelIndex sourceIndex(QModelIndex index)
 {
-    return !edit.specialValueText().isEmpty() && edit.dateTime() == edit.minimumDateTime();
+    while (const auto *proxy = qobject_cast<const QAbstractProxyModel *>(index.model()))
+        index = proxy->mapToSource(index);
+    return index;
 }
 
-/// Returns the value of \p editor, or a null QVariant if it is an empty spin box or date editor.
-QVariant editorValue(QWidget *editor)
+RecordEditor *recordEditorOf(const QWidget *widget)
 {
-    if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(editor)) {
-        if (isEmptySpinBox(*spinBox))
-            return {};
-        if (!spinBox->keyboardTracking())
-            spinBox->interpretText();
-    }
-    if (const auto *dateEdit = qobject_cast<QDateTimeEdit *>(editor); dateEdit && showsAbsentDate(*dateEdit))
-        return {};
-    return editor->metaObject()->userProperty().read(editor);
+    return widget->findChild<RecordEditor *>({}, Qt::FindDirectChildrenOnly);
 }
 
-bool isModified(QWidget *editor)
+bool isCellEditor(const QWidget &widget)
 {
-    const QVariant value = editorValue(editor);
-    const QVariant initial = editor->property(initialValueProperty);
-    // QVariant compares doubles only approximately.
-    return value != initial || value.toString() != initial.toString();
-}
-
-/// Makes \p editor keep the row of \p index instead of its previous row.
-void keepRow(QWidget *editor, const QModelIndex &index)
-{
-    if (const auto previous = editor->property(editTokenProperty).value<QSharedPointer<EditToken>>())
-        previous->inputChecks.remove(editor);
-    const auto token = index.data(RecordModel::EditTokenRole).value<QSharedPointer<EditToken>>();
-    if (token)
-        token->inputChecks.insert(editor, [guard = QPointer(editor)] { return guard && isModified(guard); });
-    editor->setProperty(editTokenProperty, QVariant::fromValue(token));
-}
-
-bool startsDateInput(const QEvent &event)
-{
-    if (event.type() != QEvent::KeyPress)
-        return event.type() == QEvent::MouseButtonPress || event.type() == QEvent::Wheel;
-    const auto &press = static_cast<const QKeyEvent &>(event);
-    return (!press.text().isEmpty() && press.text().at(0).isDigit()) || press.key() == Qt::Key_Up ||
-           press.key() == Qt::Key_PageUp;
-}
-
-bool endsInput(const QEvent &event)
-{
-    if (event.type() != QEvent::KeyPress)
-        return event.type() == QEvent::FocusOut;
-    const int key = static_cast<const QKeyEvent &>(event).key();
-    return key == Qt::Key_Return || key == Qt::Key_Enter;
-}
-
-/// Shows the value of \p index in \p editor, or empties it if \p index is invalid.
-void fillEditor(QWidget *editor, const QModelIndex &index)
-{
-    const QString text = index.data(RecordModel::InputRole).toString();
-    // These widgets ignore a value that they cannot show, and would keep the value of the previous row.
-    if (auto *comboBox = qobject_cast<QComboBox *>(editor))
-        comboBox->setCurrentIndex(comboBox->findText(text));
-    if (auto *dateEdit = qobject_cast<QDateTimeEdit *>(editor)) {
-        if (dateEdit->specialValueText().trimmed().isEmpty())
-            dateEdit->setSpecialValueText(text.isEmpty() ? u" "_s : QString());
-        if (text.isEmpty())
-            dateEdit->setDateTime(dateEdit->minimumDateTime());
-    }
-
-    const QMetaProperty property = editor->metaObject()->userProperty();
-    if (property.typeId() == QMetaType::QString) {
-        property.write(editor, text);
-    } else if (!text.isEmpty() || !qobject_cast<QDateTimeEdit *>(editor)) {
-        const QVariant value = index.data(Qt::EditRole);
-        property.write(editor, value.isValid() ? value : QVariant(property.metaType()));
-    }
-    if (text.isEmpty() && (qobject_cast<QSpinBox *>(editor) || qobject_cast<QDoubleSpinBox *>(editor)))
-        static_cast<QAbstractSpinBox *>(editor)->clear();
-
-    keepRow(editor, index);
-    editor->setProperty(cellTextProperty, text);
-    editor->setProperty(initialValueProperty, editorValue(editor));
+    return widget.parent() && qobject_cast<QAbstractItemView *>(widget.parent()->parent());
 }
 
 QString fullDateText(QDate date, const QLocale &locale)
@@ -152,42 +71,31 @@ QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
 
 void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
 {
-    fillEditor(editor, index);
-    // QDataWidgetMapper ignores a reset, and would continue to show a record of the previous account.
-    if (index.isValid() && !editor->property(followsResetProperty).toBool()) {
-        editor->setProperty(followsResetProperty, true);
-        connect(index.model(), &QAbstractItemModel::modelReset, editor, [editor] { fillEditor(editor, {}); });
+    const QModelIndex cell = sourceIndex(index);
+    const auto *model = qobject_cast<const RecordModel *>(cell.model());
+    const std::optional<Record> record = model ? model->record(cell.row()) : std::nullopt;
+    if (!record || cell.column() == model->syncStateColumn())
+        return SyncBadgeDelegate::setEditorData(editor, index);
+    RecordEditor *recordEditor = recordEditorOf(editor);
+    // A cell editor follows by itself. A QDataWidgetMapper calls this function to move or to revert.
+    if (recordEditor && isCellEditor(*editor))
+        return;
+    delete recordEditor;
+    recordEditor = new RecordEditor(model->database(), editor);
+    recordEditor->setRecord(*record);
+    if (!(new RecordForm(recordEditor))->bind(editor, record->collection.fields.at(cell.column()).name)) {
+        delete recordEditor;
+        SyncBadgeDelegate::setEditorData(editor, index);
     }
 }
 
 void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const
 {
-    if (isModified(editor)) {
-        const QVariant value = editorValue(editor);
-        const auto *mapper = qobject_cast<QDataWidgetMapper *>(parent());
-        if (mapper && mapper->submitPolicy() == QDataWidgetMapper::ManualSubmit)
-            model->setData(index, value, RecordModel::StagedInputRole); // Saving fills the editor again.
-        else if (model->setData(index, value, RecordModel::InputRole))
-            editor->setProperty(initialValueProperty, editorValue(editor));
-    } else if (index.data(RecordModel::InputRole) != editor->property(cellTextProperty)) {
-        setEditorData(editor, index); // Another device has changed the cell.
-    }
-}
-
-bool RecordDelegate::eventFilter(QObject *editor, QEvent *event)
-{
-    // A spin box restores its previous value at the end of the input, unless clear() has emptied it.
-    if (endsInput(*event)) {
-        if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(editor); spinBox && isEmptySpinBox(*spinBox))
-            spinBox->clear();
-    }
-    // An empty date editor accepts no typing, and would step from its minimum, which is in 1752 by default.
-    auto *dateEdit = startsDateInput(*event) ? qobject_cast<QDateTimeEdit *>(editor) : nullptr;
-    if (dateEdit && dateEdit->isEnabled() && !dateEdit->isReadOnly() && showsAbsentDate(*dateEdit)) {
-        dateEdit->setDate(QDate::currentDate());
-        dateEdit->setSelectedSection(dateEdit->sectionAt(0));
-    }
-    return SyncBadgeDelegate::eventFilter(editor, event);
+    RecordEditor *recordEditor = recordEditorOf(editor);
+    if (!recordEditor)
+        return SyncBadgeDelegate::setModelData(editor, model, index);
+    if (recordEditor->isModified())
+        model->setData(index, QVariant::fromValue(recordEditor), RecordModel::EditorRole);
 }
 
 } // namespace daybook

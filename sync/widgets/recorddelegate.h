@@ -4,25 +4,11 @@
 
 namespace daybook {
 
-/// Displays and edits all columns of a RecordModel, in one view or one QDataWidgetMapper.
+/// Displays and edits all columns of a RecordModel in one view. Proxy models may lie between them.
 ///
-/// The delegate saves the value of an editor only if it has changed since the editor was filled. A widget
-/// that rounds or limits a value therefore does not alter the record, and the model does not reject an edit
-/// as ambiguous. Proxy models may lie between the model and the delegate.
-///
-/// | Widget | Content |
-/// | --- | --- |
-/// | Editor of a view, QLineEdit | The exact text of RecordModel::InputRole. Empty text removes the value. |
-/// | QSpinBox, QDoubleSpinBox | Empty if the value is absent. Emptying the box removes the value. |
-/// | QDateEdit, QDateTimeEdit | Empty if the value is absent; input then starts at the current date. |
-/// | QComboBox | Empty if the value is not among the items, unless the box is editable. |
-///
-/// If the parent of the delegate is a mapper with QDataWidgetMapper::ManualSubmit, its submit() saves all
-/// changed fields or none. A reset of the model empties the mapped widgets.
-///
-/// A QDateTimeEdit shows local time. If a date editor has a `specialValueText`, its minimum means that the
-/// value is absent. Do not pass a property name to QDataWidgetMapper::addMapping(), because the mapper then
-/// bypasses its delegate.
+/// Each cell editor is a line edit with the exact text of its field, and has a RecordEditor. Syncing
+/// therefore keeps its input, and a concurrent change of the field becomes a conflict.
+/// RecordModel::saveFailed() reports errors. A subclass can create any other widget that RecordForm accepts.
 class DAYBOOKSYNC_WIDGETS_EXPORT RecordDelegate : public SyncBadgeDelegate
 {
     Q_OBJECT
@@ -36,9 +22,6 @@ public:
                           const QModelIndex &index) const override;
     void setEditorData(QWidget *editor, const QModelIndex &index) const override;
     void setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const override;
-
-protected:
-    bool eventFilter(QObject *editor, QEvent *event) override;
 };
 
 } // namespace daybook

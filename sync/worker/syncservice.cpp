@@ -1,5 +1,6 @@
 #include "sync/worker/syncservice.h"
 
+#include "sync/account/owntokens.h"
 #include "sync/internal/logging.h"
 #include "sync/network/eventlooptimer.h"
 #include "sync/network/networktransport.h"
@@ -118,11 +119,19 @@ std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_pt
         return factory ? factory() : std::make_unique<NetworkTransport>();
     };
     auto pushTransport = std::make_unique<OfflineGate>(createTransport(), m_pendingOfflineSwitches);
+    std::unique_ptr<TokenSource> ownTokens;
+    if (m_configuration.usesOwnTokens) {
+        const auto deliver = [service = &m_service](const TokenRequest &request) {
+            QMetaObject::invokeMethod(service,
+                                      [service, request] { Q_EMIT service->tokenRequested(request); });
+        };
+        ownTokens = std::make_unique<OwnTokens>(store->account().serverAccountId, deliver);
+    }
     return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
         std::move(store), std::move(pushTransport), createTransport(), createTransport(),
         m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
         std::make_unique<EventLoopTimer>(), *m_configuration.database.clock, *m_configuration.database.random,
-        m_configuration.longPollTimeout});
+        m_configuration.longPollTimeout, std::move(ownTokens)});
 }
 
 /// The service lives in another thread, so these connections are queued.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/account/tokenrequest.h"
 #include "sync/account/tokenstore.h"
 #include "sync/core/account/servicestatus.h"
 #include "sync/core/ids.h"
@@ -36,6 +37,7 @@ public:
         /// Called in the sync thread for the pushes, the pulls and the token refreshes. The default creates a
         /// NetworkTransport.
         TransportFactory transportFactory{};
+        bool usesOwnTokens = false; ///< tokenRequested() replaces the token store
     };
 
     explicit SyncService(const Configuration &configuration, QObject *parent = nullptr);
@@ -72,6 +74,7 @@ Q_SIGNALS:
     void idle();
     /// Emitted if the database or the token store fails. The service retries automatically.
     void storeFailed(const daybook::Error &error);
+    void tokenRequested(const daybook::TokenRequest &request);
     void stopped();
 
 private:

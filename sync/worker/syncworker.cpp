@@ -28,8 +28,7 @@ bool mayBeCausedByRecord(const ClassifiedResponse &response)
 SyncWorker::SyncWorker(Dependencies dependencies)
     : m_dependencies(std::move(dependencies)),
       m_store(*m_dependencies.store),
-      m_tokenProvider(m_store.account(), *m_dependencies.authTransport, *m_dependencies.tokenStore,
-                      std::move(m_dependencies.authTimer), m_dependencies.clock),
+      m_tokens(createTokenSource()),
       m_stateMachine(m_dependencies.random),
       m_pusher(m_store, *m_dependencies.pushTransport, m_stateMachine, m_dependencies.clock,
                m_dependencies.random, [this](const RequestOutcome &outcome) { handlePushOutcome(outcome); }),
@@ -41,6 +40,15 @@ SyncWorker::SyncWorker(Dependencies dependencies)
 }
 
 SyncWorker::~SyncWorker() { stop(); }
+
+std::unique_ptr<TokenSource> SyncWorker::createTokenSource()
+{
+    if (m_dependencies.ownTokens)
+        return std::move(m_dependencies.ownTokens);
+    return std::make_unique<TokenProvider>(m_store.account(), *m_dependencies.authTransport,
+                                           *m_dependencies.tokenStore, std::move(m_dependencies.authTimer),
+                                           m_dependencies.clock);
+}
 
 void SyncWorker::start()
 {
@@ -117,7 +125,7 @@ void SyncWorker::resumeAfterSignIn()
     m_isIdleSignalPending = true;
     m_accessToken.clear();
     m_rejectedToken.clear();
-    m_tokenProvider.reset();
+    m_tokens->reset();
     m_stateMachine.handleEvent(SyncEvent::SignedIn);
     run();
 }
@@ -226,7 +234,7 @@ void SyncWorker::processResponse(const ClassifiedResponse &response, const Reque
             return; // A newer token has already been requested.
         m_rejectedToken = std::exchange(m_accessToken, {});
     } else if (outcome.isFromServer(response)) {
-        m_tokenProvider.markAccepted(outcome.accessToken);
+        m_tokens->markAccepted(outcome.accessToken);
     }
     if (response.kind == ClassifiedResponse::Kind::Conflict)
         m_puller.scheduleNow();
@@ -251,7 +259,7 @@ void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
                             response.kind == ClassifiedResponse::Kind::Rejected;
     m_isPullFailing = !isServerUp && response.kind != ClassifiedResponse::Kind::SessionExpired;
     if (m_pullsDuringBackoff && isServerUp) {
-        m_tokenProvider.markAccepted(outcome.accessToken);
+        m_tokens->markAccepted(outcome.accessToken);
         // If pushes fail for many records, a successful pull changes neither the backoff nor the status.
         if (!m_stateMachine.isPushFailing()) {
             m_connectionMonitor.recordOutcome(outcome, now(), ConnectionMonitor::Direction::Pull);
@@ -268,7 +276,7 @@ void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
     if (response.kind == ClassifiedResponse::Kind::Unknown ||
         response.kind == ClassifiedResponse::Kind::ServerError) {
         if (outcome.isFromServer(response))
-            m_tokenProvider.markAccepted(outcome.accessToken);
+            m_tokens->markAccepted(outcome.accessToken);
         m_stateMachine.handleUnreachable(now());
     } else {
         processResponse(response, outcome);
@@ -284,9 +292,9 @@ void SyncWorker::requestAccessToken()
         return;
     const auto handler = [this](const TokenResult &result) { handleTokenResult(result); };
     if (!needsRefresh)
-        return m_tokenProvider.requestToken(handler);
+        return m_tokens->requestToken(handler);
     m_isStepRequested = false;
-    m_tokenProvider.requestTokenAfterRejection(m_rejectedToken, handler);
+    m_tokens->requestTokenAfterRejection(m_rejectedToken, handler);
 }
 
 void SyncWorker::handleTokenResult(const TokenResult &result)

@@ -39,6 +39,8 @@ public:
         Clock &clock;
         Random &random;
         std::chrono::seconds longPollTimeout{}; ///< zero disables long polling
+        /// If set, replaces the password session of `tokenStore`, `authTransport` and `authTimer`.
+        std::unique_ptr<TokenSource> ownTokens{};
     };
 
     explicit SyncWorker(Dependencies dependencies);
@@ -61,6 +63,7 @@ Q_SIGNALS:
     void storeFailed(const daybook::Error &error);
 
 private:
+    std::unique_ptr<TokenSource> createTokenSource();
     Instant now() const { return m_dependencies.clock.now(); }
     void handleTimeout();
     void run();
@@ -97,7 +100,7 @@ private:
 
     Dependencies m_dependencies;
     SyncStore &m_store;
-    TokenProvider m_tokenProvider;
+    std::unique_ptr<TokenSource> m_tokens;
     SyncStateMachine m_stateMachine;
     BackoffState m_storedBackoff; ///< the state that was last read from the store or written to it
     Pusher m_pusher;

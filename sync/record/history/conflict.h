@@ -38,13 +38,6 @@ struct ConflictResolution
     bool operator==(const ConflictResolution &) const = default;
 };
 
-/// Specifies the side of a conflict that the user keeps.
-enum class KeptVersion {
-    Local,
-    Remote,
-    Both, ///< the record takes the server state, and the local state, unless deleted, becomes a new record
-};
-
 /// Returns the resolution of \p conflict that keeps the version \p kept.
 ///
 /// KeptVersion::Local and KeptVersion::Remote apply only to the conflicting fields, and the other changes of

@@ -104,7 +104,7 @@ Result<Account> AccountRepository::signIn(Transaction &transaction, const Accoun
     TRY(execute(m_connection,
                 u"INSERT OR REPLACE INTO meta SELECT ? || account_id, '' FROM accounts "
                 "WHERE signed_in = 1 AND server_origin = ? AND username = ? COLLATE NOCASE "
-                "AND server_account_id <> ?"_s,
+                "AND username <> '' AND server_account_id <> ?"_s,
                 replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId));
     TRY(signOutWhere(u"signed_in = 1"_s));
     // A recovery can sign out an account during its transfer. Later local records may be another user's.
@@ -294,7 +294,7 @@ Result<QList<SignedOutAccountSummary>> AccountRepository::signedOutSummaries(con
 
 bool AccountRepository::canReplace(const Account &source, const Account &target)
 {
-    return target.signedIn && !source.signedIn && !source.isLocalOnly() &&
+    return target.signedIn && !source.signedIn && !source.username.isEmpty() &&
            source.username.compare(target.username, Qt::CaseInsensitive) == 0;
 }
 

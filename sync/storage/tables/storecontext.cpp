@@ -60,6 +60,12 @@ StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, const Data
 
 StoreContext::~StoreContext() = default;
 
+RecordId StoreContext::newRecordId()
+{
+    m_lastRecordId = RecordId::timeOrdered(random, clock.now(), m_lastRecordId);
+    return m_lastRecordId;
+}
+
 Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const RecordId &id,
                                             RevisionReason reason)
 {

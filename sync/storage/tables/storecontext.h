@@ -33,7 +33,8 @@ struct StoreContext
     Q_DISABLE_COPY_MOVE(StoreContext)
 
     DatabaseHandle handle() const { return {path, schema, account.id, &clock, &random}; }
-    RecordId newRecordId() const { return RecordId::timeOrdered(random, clock.now()); }
+    /// Returns an id that sorts after the earlier results, even within one millisecond.
+    RecordId newRecordId();
 
     /// Promotes the record's first unfinished operation to head and updates the sync status. Call this after
     /// every change to the operations of a record.
@@ -84,6 +85,8 @@ struct StoreContext
 
 private:
     StoreContext(std::unique_ptr<Connection> sqlConnection, const DatabaseHandle &database, Account owner);
+
+    RecordId m_lastRecordId;
 };
 
 } // namespace daybook
