@@ -17,7 +17,7 @@ add_library(daybook_profile STATIC
   profile/singleinstance.cpp profile/singleinstance.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_conversion daybook_diagnostics daybook_items daybook_importexport daybook_client Qt6::Network)
+  PUBLIC daybook_conversion daybook_diagnostics daybook_items daybook_importexport daybook_management Qt6::Network)
 
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)

@@ -11,8 +11,6 @@ add_library(daybook_core STATIC
   core/result.h
   core/account/account.h
   core/account/accounterror.h
-  core/account/credential.cpp core/account/credential.h
-  core/account/invitation.cpp core/account/invitation.h
   core/account/queuesummary.h
   core/account/serveraddress.cpp core/account/serveraddress.h
   core/account/servercertificate.h
@@ -67,7 +65,6 @@ add_library(daybook_protocol STATIC
   internal/protocol/changemessages.cpp internal/protocol/changemessages.h
   internal/protocol/checkpoint.cpp internal/protocol/checkpoint.h
   internal/protocol/configmessages.cpp internal/protocol/configmessages.h
-  internal/protocol/credentialmessages.cpp internal/protocol/credentialmessages.h
   internal/protocol/endpoints.h
   internal/protocol/fieldcodec.cpp internal/protocol/fieldcodec.h
   internal/protocol/fingerprint.cpp internal/protocol/fingerprint.h
@@ -160,7 +157,6 @@ add_library(daybook_client STATIC
   database.cpp database.h
   databaseinternals.cpp databaseinternals.h
   maintenancethread.cpp maintenancethread.h
-  account/accountclient.cpp account/accountclient.h
   account/accountmanager.cpp account/accountmanager.h account/accountmanager_p.h
   account/accountoptions.h
   account/authclient.cpp account/authclient.h
@@ -168,6 +164,7 @@ add_library(daybook_client STATIC
   account/credentialstore.cpp account/credentialstore.h
   account/keychain.h
   account/owntokens.cpp account/owntokens.h
+  account/pendingcall.h
   account/replyerror.cpp account/replyerror.h
   account/servercomparison.cpp account/servercomparison.h
   account/tokenprovider.cpp account/tokenprovider.h
@@ -217,6 +214,7 @@ daybook_add_moc(daybook_core daybook_store daybook_client)
 daybook_isolate_windows_sources(internal/filesystem.cpp storage/sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 
+add_subdirectory(management)
 if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)
   add_subdirectory(widgets)
 endif()

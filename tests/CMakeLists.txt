@@ -31,8 +31,8 @@ daybook_test_group(store
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
-daybook_test_group(client FOLDERS sync/network sync/account sync/worker
-  LINK daybook_client daybook_entrystore daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
+daybook_test_group(client FOLDERS sync/network sync/account sync/management sync/worker
+  LINK daybook_client daybook_entrystore daybook_management daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
 
 set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION
   "TZ=set:America/New_York;WINEPREFIX=string_append:-new-york") # The processes of a Wine prefix share one time zone.
@@ -149,7 +149,7 @@ daybook_test_group(app WIDGETS
 
 daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
-  LINK daybook_widgets daybook_minimal daybook_server_process
+  LINK daybook_management daybook_widgets daybook_minimal daybook_server_process
   PROGRAMS daybook-minimal daybook-server daybook-todo
   LABELS asan_long)
 # tst_readme includes the C++ sample of the README.

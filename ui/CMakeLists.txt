@@ -153,7 +153,7 @@ add_library(daybook_ui STATIC
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/undokeyrouter.cpp widgets/undokeyrouter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
-target_link_libraries(daybook_ui PUBLIC daybook_formats daybook_items daybook_widgets
+target_link_libraries(daybook_ui PUBLIC daybook_credentials daybook_formats daybook_items daybook_widgets
   PRIVATE daybook_diagnostics Qt6::PrintSupport)
 if(DAYBOOK_QR_CODES)
   target_link_libraries(daybook_ui PRIVATE PkgConfig::qrcodegencpp)

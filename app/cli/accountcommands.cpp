@@ -41,7 +41,7 @@ void printWithAffectedTokens(const CommandContext &context, QJsonObject json, QS
                              const QList<Credential> &affected)
 {
     Console &console = context.console;
-    const auto valid = responseOf(context.accounts.apiTokens());
+    const auto valid = responseOf(context.management.apiTokens());
     if (!valid) {
         console.printWarning(
             u"Cannot check which API tokens are still valid. Run 'daybook-cli token list'."_s);
@@ -76,9 +76,9 @@ Result<ExitCode> runPassword(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"No new password was given. Write it to standard input as the second line."_s};
     TRY(newPassword);
-    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
-    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
-    const auto changed = responseOf(context.accounts.changePassword(currentPassword, *newPassword));
+    TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
+    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
+    const auto changed = responseOf(context.management.changePassword(currentPassword, *newPassword));
     if (!changed && changed.error().code == "INVALID_CREDENTIALS"_L1) // The session is still valid.
         return Error{ErrorKind::Rejected,
                      u"The current password is incorrect. If you have forgotten it, ask the server "
@@ -105,7 +105,7 @@ void addPasswordCommand(Command parent)
 Result<ExitCode> runDeviceList(const CommandContext &context)
 {
     TRY(context.signedInAccount());
-    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
+    TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
     printCredentials(context.console, u"devices"_s, devices);
     return ExitCode::Success;
 }
@@ -113,7 +113,7 @@ Result<ExitCode> runDeviceList(const CommandContext &context)
 Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &id)
 {
     TRY(context.signedInAccount());
-    TRY_ASSIGN(const auto devices, responseOf(context.accounts.devices()));
+    TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
     const auto device = std::ranges::find(devices, id, &Credential::id);
     if (device == devices.end())
         return Error{ErrorKind::NotFound,
@@ -121,8 +121,8 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
     if (device->isCurrent)
         return Error{ErrorKind::InvalidArgument,
                      u"That id belongs to this device. Run 'daybook-cli sign-out' instead."_s};
-    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
-    TRY(responseOf(context.accounts.signOutDevice(id)));
+    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
+    TRY(responseOf(context.management.signOutDevice(id)));
     const QString deviceName = device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name));
     QList<Credential> affected;
     if (device->scope != AccessScope::Phone)
@@ -164,7 +164,7 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
         chosen += tracker;
     }
     const auto pairing =
-        responseOf(context.accounts.createPairing(arguments.name, phoneGrants(chosen, includesAll)));
+        responseOf(context.management.createPairing(arguments.name, phoneGrants(chosen, includesAll)));
     TRY(pairing);
     Console &console = context.console;
     console.printResult({{u"id"_s, pairing->credentialId},
@@ -211,7 +211,7 @@ Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArgume
 {
     TRY_ASSIGN(const Account account, context.signedInAccount());
     const AccessScope scope = arguments.scope;
-    TRY_ASSIGN(const NewApiToken token, responseOf(context.accounts.createApiToken(arguments.name, scope)));
+    TRY_ASSIGN(const NewApiToken token, responseOf(context.management.createApiToken(arguments.name, scope)));
     QJsonObject json = toJson(token.credential);
     json[u"token"_s] = token.secret;
     context.console.printResult(json, toSingleLine(token.secret) + u'\n');
@@ -247,7 +247,7 @@ void addTokenCreateCommand(Command parent)
 Result<ExitCode> runTokenList(const CommandContext &context)
 {
     TRY(context.signedInAccount());
-    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
+    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
     printCredentials(context.console, u"tokens"_s, tokens);
     if (tokens.isEmpty() && !context.console.isJson())
         context.console.printDiagnostic(
@@ -258,7 +258,7 @@ Result<ExitCode> runTokenList(const CommandContext &context)
 Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &nameOrId)
 {
     TRY(context.signedInAccount());
-    TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
+    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
     auto token = std::ranges::find(tokens, nameOrId, &Credential::id);
     if (token == tokens.end())
         token = std::ranges::find(tokens, nameOrId.trimmed(), &Credential::name);
@@ -266,7 +266,7 @@ Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &na
         return Error{ErrorKind::NotFound,
                      u"No API token has the name or id '%1'. Run 'daybook-cli token list' to see them."_s.arg(
                          nameOrId)};
-    TRY(responseOf(context.accounts.revokeApiToken(token->id)));
+    TRY(responseOf(context.management.revokeApiToken(token->id)));
     context.console.printResult(toJson(*token),
                                 u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
     return ExitCode::Success;

@@ -557,7 +557,7 @@ Result<ExitCode> runDeleteAccount(const CommandContext &context, const bool &isC
     TRY_ASSIGN(const Account current, context.signedInAccount());
     if (current != account)
         return Error{ErrorKind::Stale, u"Another account has signed in, so nothing was deleted."_s};
-    if (const auto deleted = waitFor(context.accounts.deleteAccount(password)); !deleted) {
+    if (const auto deleted = waitFor(context.management.deleteAccount(password)); !deleted) {
         Error error = toCommandError(deleted.error());
         if (deleted.error().reason == AccountError::Reason::WrongPassword)
             error = {ErrorKind::Rejected, u"The password is incorrect. Nothing was deleted."_s, error.code};

@@ -5,6 +5,7 @@
 #include "models/store/entrystore.h"
 #include "models/tracker/trackermapping.h"
 
+#include <DaybookSync/AccountManagement>
 #include <DaybookSync/AccountManager>
 
 namespace daybook {
@@ -14,6 +15,7 @@ struct CommandContext
 {
     const ProfilePaths &paths;
     AccountManager &accounts;
+    AccountManagement &management;
     Console &console;
     Clock &clock;
 

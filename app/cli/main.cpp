@@ -84,7 +84,8 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     AccountOptions options = accountOptions(paths);
     options.tokenFallback = AccountOptions::TokenFallback::None; // The process ends after the command.
     AccountManager accounts(paths.database(), options);
-    const CommandContext context{paths, accounts, console, clock};
+    AccountManagement management(accounts);
+    const CommandContext context{paths, accounts, management, console, clock};
     if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
         resumeRemovalsBeforeCommand(context);
     const auto result = invocation.run(context);

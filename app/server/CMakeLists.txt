@@ -63,7 +63,7 @@ add_library(daybook_server_core STATIC
   webhooks/webhookdispatcher.cpp webhooks/webhookdispatcher.h
   webhooks/webhookrepository.cpp webhooks/webhookrepository.h)
 target_link_libraries(daybook_server_core
-  PUBLIC daybook_protocol
+  PUBLIC daybook_credentials daybook_protocol
   PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS PkgConfig::LIBPQ SQLite3::SQLite3 CURL::libcurl OpenSSL::Crypto)
 qt_add_resources(daybook_server_core description PREFIX / BASE api FILES api/openapi.json)
 

@@ -1,4 +1,4 @@
-# Defines the libraries that other projects link, DaybookSync::Core and DaybookSync::Widgets, and installs them:
+# Defines the libraries that other projects link, DaybookSync::Core, ::Management and ::Widgets, and installs them:
 #   cmake --install BUILD-FOLDER --component library [--prefix PREFIX]
 # They consist of the object files of the internal libraries, but have none of Daybook's compiler options.
 
@@ -74,6 +74,9 @@ target_link_libraries(DaybookSyncCore PUBLIC Qt6::Core Qt6::Network PRIVATE Qt6:
 if(DAYBOOK_KEYCHAIN)
   target_link_libraries(DaybookSyncCore PRIVATE qt6keychain)
 endif()
+
+daybook_add_module(Management daybook_credentials daybook_management)
+target_link_libraries(DaybookSyncManagement PUBLIC DaybookSyncCore)
 
 if(TARGET daybook_widgets)
   daybook_add_module(Widgets daybook_widgets)

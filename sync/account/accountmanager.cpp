@@ -1,9 +1,9 @@
 #include "sync/account/accountmanager.h"
 
-#include "sync/account/accountclient.h"
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/authclient.h"
 #include "sync/account/owntokens.h"
+#include "sync/account/pendingcall.h"
 #include "sync/account/servercomparison.h"
 #include "sync/core/account/serveraddress.h"
 #include "sync/internal/errordetail.h"
@@ -24,9 +24,7 @@
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
-#include <QFutureWatcher>
 #include <QLockFile>
-#include <QPromise>
 #include <QTimer>
 
 #include <algorithm>
@@ -77,34 +75,6 @@ std::unique_ptr<QLockFile> createDiscardLock(const DatabaseHandle &database)
     lock->setStaleLockTime(0); // The lock expires only with its process.
     return lock;
 }
-
-/// Holds the promise of an asynchronous function, and is the parent of the objects that do its work. Deletes
-/// itself after it has finished or was canceled. The destructor cancels an unfinished future.
-template<typename T>
-class PendingCall : public QObject
-{
-public:
-    explicit PendingCall(QObject *parent) : QObject(parent)
-    {
-        m_promise.start();
-        connect(&m_watcher, &QFutureWatcherBase::canceled, this, &QObject::deleteLater);
-        m_watcher.setFuture(QFuture<void>(future()));
-    }
-
-    QFuture<T> future() const { return m_promise.future(); }
-    bool isCanceled() const { return m_promise.isCanceled(); }
-
-    void finish(const T &result)
-    {
-        m_promise.addResult(result);
-        m_promise.finish();
-        deleteLater();
-    }
-
-private:
-    QPromise<T> m_promise;
-    QFutureWatcher<void> m_watcher;
-};
 
 /// Runs one sign-in. Each step checks for cancellation, because the object is deleted only later.
 class SignInCall final : public PendingCall<AccountResult<SignInResult>>
@@ -368,6 +338,11 @@ CredentialScope AccountManagerPrivate::credentialScope(const Account &account) c
     return sessions->scopes.try_emplace({account.serverOrigin, account.serverAccountId}, scope).first->second;
 }
 
+std::unique_ptr<TokenStore> AccountManagerPrivate::createTokenStore(const Account &account) const
+{
+    return std::make_unique<CredentialStore>(credentialScope(account));
+}
+
 std::unique_ptr<Transport> AccountManagerPrivate::createTransport(const TransportDecorator &decorator) const
 {
     std::unique_ptr<Transport> transport = std::make_unique<NetworkTransport>(
@@ -429,33 +404,12 @@ void AccountManagerPrivate::removeTokens(const Account &account)
     credentials->clear([credentials](const Result<void> &) { credentials->deleteLater(); });
 }
 
-template<typename T, typename Signal, typename Function, typename... Arguments>
-AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function function,
-                                                const Arguments &...arguments)
+Result<Account> AccountManagerPrivate::signedInAccount() const
 {
-    auto *call = new PendingCall<AccountResult<T>>(accountRequests.get());
-    const auto finish = [this, call](const AccountResult<T> &result) {
-        call->setParent(&q); // The continuation may sign out, which must not delete the running client.
-        call->finish(result);
-    };
-    const Result<Account> account = shownAccount ? shownAccount() : q.current();
-    if (!account) {
-        finish(AccountError(account.error()));
-    } else if (account->isLocalOnly()) {
-        finish(AccountError(
-            {ErrorKind::Credentials, errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))}));
-    } else {
-        auto *client = new AccountClient(
-            *account, std::make_unique<CredentialStore>(credentialScope(*account)), createTransport(), call);
-        if constexpr (std::is_void_v<T>)
-            QObject::connect(client, succeeded, call, [finish] { finish({}); });
-        else
-            QObject::connect(client, succeeded, call, [finish](const T &value) { finish(value); });
-        QObject::connect(client, &AccountClient::failed, call,
-                         [finish](const AccountError &error) { finish(error); });
-        std::invoke(function, client, arguments...);
-    }
-    return call->future();
+    Result<Account> account = shownAccount ? shownAccount() : q.current();
+    if (account && account->isLocalOnly())
+        return Error{ErrorKind::Credentials, errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))};
+    return account;
 }
 
 /// Commits \p work, which signs out account \p id, before anything else stops or is removed.
@@ -700,48 +654,6 @@ Result<void> AccountManager::resumeRemovals(const DatabaseHandle &database, cons
     if (const auto truncated = finishPostponedTruncation(**connection); !truncated)
         qCInfo(lcStore) << "cannot truncate the WAL:" << truncated.error().detail;
     return {};
-}
-
-AccountFuture<void> AccountManager::changePassword(const QString &currentPassword, const QString &newPassword)
-{
-    return d->request<void>(&AccountClient::passwordChanged, &AccountClient::changePassword, currentPassword,
-                            newPassword);
-}
-
-AccountFuture<void> AccountManager::deleteAccount(const QString &password)
-{
-    return d->request<void>(&AccountClient::accountDeleted, &AccountClient::deleteAccount, password);
-}
-
-AccountFuture<QList<Credential>> AccountManager::devices()
-{
-    return d->request<QList<Credential>>(&AccountClient::devicesListed, &AccountClient::listDevices);
-}
-
-AccountFuture<void> AccountManager::signOutDevice(const QString &id)
-{
-    return d->request<void>(&AccountClient::deviceSignedOut, &AccountClient::signOutDevice, id);
-}
-
-AccountFuture<QList<Credential>> AccountManager::apiTokens()
-{
-    return d->request<QList<Credential>>(&AccountClient::apiTokensListed, &AccountClient::listApiTokens);
-}
-
-AccountFuture<NewApiToken> AccountManager::createApiToken(const QString &name, AccessScope scope)
-{
-    return d->request<NewApiToken>(&AccountClient::apiTokenCreated, &AccountClient::createApiToken, name,
-                                   scope);
-}
-
-AccountFuture<Pairing> AccountManager::createPairing(const QString &name, const QStringList &grants)
-{
-    return d->request<Pairing>(&AccountClient::pairingCreated, &AccountClient::createPairing, name, grants);
-}
-
-AccountFuture<void> AccountManager::revokeApiToken(const QString &id)
-{
-    return d->request<void>(&AccountClient::apiTokenRevoked, &AccountClient::revokeApiToken, id);
 }
 
 Result<ServerComparison> AccountManager::compareWithServer(AccountId id, const Progress &progress) const

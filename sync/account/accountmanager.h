@@ -3,7 +3,6 @@
 #include <DaybookSync/Account>
 #include <DaybookSync/AccountError>
 #include <DaybookSync/AccountOptions>
-#include <DaybookSync/Credential>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Progress>
 #include <DaybookSync/Record>
@@ -198,28 +197,7 @@ public:
     /// It is fast if there are none, and fails only if a removal is incomplete.
     static Result<void> resumeRemovals(const DatabaseHandle &database, const RemovalHandler &onRemoval = {});
 
-    // Requests for the current account. They fail with Credentials if no user is signed in, and are canceled
-    // when the account changes.
-
-    /// Changes the password. The server signs out all other devices, and revokes the read-only tokens among
-    /// tokensAffectedByPasswordChange().
-    AccountFuture<void> changePassword(const QString &currentPassword, const QString &newPassword);
-    /// Permanently deletes the account and its records on the server, and ends all of its sessions. Changes
-    /// no local data; call signOut() or scheduleRemoval() afterward. A retry after a lost response fails with
-    /// AccountError::Reason::SessionEnded.
-    AccountFuture<void> deleteAccount(const QString &password);
-    AccountFuture<QList<Credential>> devices(); ///< including paired phones; most recently used first
-    /// Ends the session \p id of another device. The server also revokes the read-only tokens among
-    /// tokensAffectedBySignOut(). Fails with NotFound if the account has no such session.
-    AccountFuture<void> signOutDevice(const QString &id);
-    AccountFuture<QList<Credential>> apiTokens(); ///< most recently used first
-    /// Creates an API token. \p scope must be AddOnly or ReadOnly.
-    AccountFuture<NewApiToken> createApiToken(const QString &name, AccessScope scope);
-    /// Revokes the API token \p id. Fails with NotFound if the account has no such token.
-    AccountFuture<void> revokeApiToken(const QString &id);
-    /// Requests a code for the phone \p name. \p grants select the data that the phone may add; see "Phones"
-    /// in protocol.md.
-    AccountFuture<Pairing> createPairing(const QString &name, const QStringList &grants);
+    // Diagnostics
 
     /// Downloads all records of account \p id and compares them with its synced records. Changes no local
     /// data, and may run during a sync.

@@ -14,8 +14,8 @@ namespace daybook {
 class AccountRepository;
 class Transaction;
 
-/// The state of an AccountManager, and its functions for Database.
-class AccountManagerPrivate
+/// The state of an AccountManager, and its functions for Database and AccountManagement.
+class DAYBOOKSYNC_EXPORT AccountManagerPrivate
 {
 public:
     explicit AccountManagerPrivate(AccountManager &manager) : q(manager) {}
@@ -26,8 +26,11 @@ public:
     /// Adopts the options and the tokens of \p owner, and signs in \p account.
     Result<void> shareSession(const AccountManager &owner, const Account &account);
 
+    /// Returns the account that the user sees. Fails with Credentials if it is the local-only account.
+    Result<Account> signedInAccount() const;
     /// Returns the location of the tokens of \p account. Thread-safe.
     CredentialScope credentialScope(const Account &account) const;
+    std::unique_ptr<TokenStore> createTokenStore(const Account &account) const;
     /// Returns a transport that applies the options and \p decorator. Thread-safe.
     std::unique_ptr<Transport> createTransport(const TransportDecorator &decorator) const;
     std::unique_ptr<Transport> createTransport() const { return createTransport(transportDecorator); }
@@ -51,9 +54,6 @@ public:
     auto writeAccountChange(const Work &work) const
         -> std::invoke_result_t<Work, AccountRepository &, Transaction &>;
     Result<void> finishTransfer() const;
-    /// Calls \p function of a new AccountClient, and returns the argument of \p succeeded or the error.
-    template<typename T, typename Signal, typename Function, typename... Arguments>
-    AccountFuture<T> request(Signal succeeded, Function function, const Arguments &...arguments);
     Result<void> commitSignOut(AccountId id,
                                const std::function<Result<void>(AccountRepository &, Transaction &)> &work);
 

@@ -7,6 +7,6 @@ namespace daybook {
 struct TransportReply;
 
 /// Returns the error for \p reply from the server at \p origin. A 2xx status counts as invalid.
-AccountError errorFromReply(const QString &origin, const TransportReply &reply);
+DAYBOOKSYNC_EXPORT AccountError errorFromReply(const QString &origin, const TransportReply &reply);
 
 } // namespace daybook

@@ -25,7 +25,7 @@ namespace daybook {
 ///
 /// The session ends if a token is rejected within a minute of its refresh and markAccepted() was not called
 /// for it.
-class TokenProvider final : public TokenSource
+class DAYBOOKSYNC_EXPORT TokenProvider final : public TokenSource
 {
 public:
     /// \p transport, \p tokenStore and \p clock must outlive this object.

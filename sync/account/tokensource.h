@@ -33,7 +33,7 @@ struct TokenResult
 ///
 /// Use it only in the worker's thread. Handlers are called from the event loop and must not destroy this
 /// object. The destructor does not call them.
-class TokenSource
+class DAYBOOKSYNC_EXPORT TokenSource
 {
 public:
     using Handler = std::function<void(const TokenResult &)>;

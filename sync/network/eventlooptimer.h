@@ -7,7 +7,7 @@
 namespace daybook {
 
 /// An AbstractTimer that uses QTimer.
-class EventLoopTimer final : public AbstractTimer
+class DAYBOOKSYNC_EXPORT EventLoopTimer final : public AbstractTimer
 {
 public:
     EventLoopTimer();

@@ -39,7 +39,7 @@ TransportRequest signInRequest(const QString &serverOrigin, const QString &usern
 TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken);
 TransportRequest signOutRequest(const QString &serverOrigin, const QString &accessToken);
 /// Returns a request for the password, the devices or the API tokens of \p account. \p json may be empty.
-TransportRequest accountManagementRequest(const Account &account, const QByteArray &method,
+DAYBOOKSYNC_EXPORT TransportRequest accountManagementRequest(const Account &account, const QByteArray &method,
                                           const QByteArray &path, const QByteArray &json,
                                           const QString &accessToken);
 

@@ -75,9 +75,9 @@ std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportR
 
 /// Returns true if \p reply has the Daybook-Protocol header of this major version. The header distinguishes
 /// it from a proxy's response.
-bool hasProtocolHeader(const TransportReply &reply);
+DAYBOOKSYNC_EXPORT bool hasProtocolHeader(const TransportReply &reply);
 /// Returns true if \p reply is a complete 2xx response from a Daybook server.
-bool isServerSuccess(const TransportReply &reply);
+DAYBOOKSYNC_EXPORT bool isServerSuccess(const TransportReply &reply);
 /// Like isServerSuccess(), but accepts only the status 200.
 bool isServerOk(const TransportReply &reply);
 /// Returns the problem in \p reply if it is a complete response from a Daybook server. See decodeProblem().

@@ -78,7 +78,7 @@ public:
 /// The interface for sending HTTP requests. Tests substitute a fake.
 ///
 /// Use a transport only in the thread that created it.
-class Transport
+class DAYBOOKSYNC_EXPORT Transport
 {
 public:
     using Handler = std::function<void(const TransportReply &)>;

@@ -1,4 +1,5 @@
 #include "sync/database.h"
+#include "sync/management/accountmanagement.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/serverprocess.h"
@@ -156,10 +157,18 @@ private Q_SLOTS:
     void signOutCancelsAccountRequests()
     {
         QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
-        const auto devices = accounts().devices();
+        const auto devices = AccountManagement(*m_database).devices();
         QVERIFY(m_database->signOut());
         QVERIFY(devices.isCanceled());
-        QCOMPARE(awaitResult(accounts().devices()).error().kind, ErrorKind::Credentials);
+        QCOMPARE(awaitResult(AccountManagement(*m_database).devices()).error().kind, ErrorKind::Credentials);
+    }
+
+    void continuationOfAccountRequestMaySignOut()
+    {
+        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        const auto signOut = [this](const AccountResult<void> &deleted) { return deleted && m_database->signOut(); };
+        QVERIFY(awaitResult(AccountManagement(*m_database).deleteAccount(password).then(signOut)));
+        QVERIFY(m_database->account().isLocalOnly());
     }
 
     void followsOtherProcess()
@@ -168,7 +177,8 @@ private Q_SLOTS:
         const QSignalSpy reloaded(&*m_database, &Database::reloaded);
         AccountManager other(m_database->handle());
         QVERIFY(awaitResult(other.signUp({m_server->url().toString(), u"ann"_s, password, true})));
-        QVERIFY(!awaitResult(accounts().devices())); // The user does not see that account yet.
+        // The user does not see that account yet.
+        QVERIFY(!awaitResult(AccountManagement(*m_database).devices()));
         QVERIFY(m_database->reload() && m_database->reload());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(reloaded.size(), 1);
@@ -315,7 +325,7 @@ private:
         QCOMPARE(m_database->account(), result->isSignedIn() ? result->account : before);
         m_previous = result->previous;
         if (!result->isSignedIn()) // The unused session has been revoked.
-            QCOMPARE(awaitResult(accounts().devices())->size(), 1);
+            QCOMPARE(awaitResult(AccountManagement(*m_database).devices())->size(), 1);
     }
 
     QTemporaryDir m_folder;

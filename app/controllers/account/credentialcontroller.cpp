@@ -31,6 +31,7 @@ CredentialController::CredentialController(const Clock &clock, Database &databas
     : QObject(parent),
       m_clock(clock),
       m_database(database),
+      m_management(database),
       m_store(store),
       m_leaveConfirmation(leaveConfirmation),
       m_message(message),
@@ -54,16 +55,16 @@ CredentialController::~CredentialController()
     delete m_deletionDialog;
 }
 
-/// Calls \p function of the AccountManager with \p arguments, and later \p onSuccess or \p onError. In
+/// Calls \p function of the AccountManagement with \p arguments, and later \p onSuccess or \p onError. In
 /// offline mode, only calls \p onError.
 template<typename Handler, typename T, typename... Parameters, typename... Arguments>
 void CredentialController::request(const Handler &onSuccess, const ErrorHandler &onError,
-                                   AccountFuture<T> (AccountManager::*function)(Parameters...),
+                                   QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...),
                                    const Arguments &...arguments)
 {
     if (m_database.isWorkingOffline())
         return onError(Error{ErrorKind::Network, {}, workingOfflineCode});
-    whenFinished((m_database.accounts().*function)(arguments...), this,
+    whenFinished((m_management.*function)(arguments...), this,
                  [onSuccess, onError](const AccountResult<T> &result) {
                      if (!result)
                          onError(result.error());
@@ -109,7 +110,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         else
             m_message.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
     };
-    request(onSuccess, onError, &AccountManager::changePassword, currentPassword, newPassword);
+    request(onSuccess, onError, &AccountManagement::changePassword, currentPassword, newPassword);
 }
 
 void CredentialController::openDeletionDialog()
@@ -147,7 +148,7 @@ void CredentialController::deleteAccount(const QString &password)
         else
             m_message.showWarning(text);
     };
-    request(onSuccess, onError, &AccountManager::deleteAccount, password);
+    request(onSuccess, onError, &AccountManagement::deleteAccount, password);
 }
 
 void CredentialController::openCredentialsDialog()
@@ -187,9 +188,9 @@ void CredentialController::requestCredentials(const ListHandler &onSuccess, cons
         const auto onListed = [onSuccess, devices](const QList<Credential> &tokens) {
             onSuccess(devices, tokens);
         };
-        request(onListed, onError, &AccountManager::apiTokens);
+        request(onListed, onError, &AccountManagement::apiTokens);
     };
-    request(loadTokens, onError, &AccountManager::devices);
+    request(loadTokens, onError, &AccountManagement::devices);
 }
 
 /// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
@@ -242,9 +243,9 @@ void CredentialController::revoke(const QList<Credential> &credentials)
                                   .arg(toFormError(error).text));
     };
     if (credential.isApiToken())
-        request(onSuccess, onError, &AccountManager::revokeApiToken, credential.id);
+        request(onSuccess, onError, &AccountManagement::revokeApiToken, credential.id);
     else
-        request(onSuccess, onError, &AccountManager::signOutDevice, credential.id);
+        request(onSuccess, onError, &AccountManagement::signOutDevice, credential.id);
 }
 
 void CredentialController::showAccessWarning(const QString &text)
@@ -286,7 +287,7 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
         if (dialog)
             dialog->showError(formError);
     };
-    request(onSuccess, onError, &AccountManager::createApiToken, name, scope);
+    request(onSuccess, onError, &AccountManagement::createApiToken, name, scope);
 }
 
 void CredentialController::showToken(const NewApiToken &token)
@@ -327,7 +328,7 @@ void CredentialController::createPairing(const QString &name, const QStringList 
         else
             dialog->showError(toFormError(error).text);
     };
-    request(onSuccess, onError, &AccountManager::createPairing, name, grants);
+    request(onSuccess, onError, &AccountManagement::createPairing, name, grants);
 }
 
 /// Polls the device list while \p dialog shows a valid code, and closes it when the phone \p id is listed.
@@ -345,7 +346,7 @@ void CredentialController::waitForPhone(const QPointer<AddPhoneDialog> &dialog, 
     constexpr std::chrono::seconds pollInterval(2);
     QTimer::singleShot(pollInterval, this, [this, onListed] {
         request(
-            onListed, [onListed](const AccountError &) { onListed({}); }, &AccountManager::devices);
+            onListed, [onListed](const AccountError &) { onListed({}); }, &AccountManagement::devices);
     });
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/AccountManager>
+#include <DaybookSync/AccountManagement>
 
 #include <QObject>
 #include <QPointer>
@@ -22,7 +22,7 @@ class ResultMessage;
 struct MainWindowActions;
 
 /// Carries out Change Password, Delete Account, Add Phone, and Devices and API Tokens by connecting their
-/// dialogs to AccountManager.
+/// dialogs to AccountManagement.
 ///
 /// Closing a dialog does not abort its request, because the server may already have executed it. The
 /// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
@@ -64,10 +64,11 @@ private:
 
     template<typename Handler, typename T, typename... Parameters, typename... Arguments>
     void request(const Handler &onSuccess, const ErrorHandler &onError,
-                 AccountFuture<T> (AccountManager::*function)(Parameters...), const Arguments &...arguments);
+                 QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...), const Arguments &...arguments);
 
     const Clock &m_clock;
     Database &m_database;
+    AccountManagement m_management;
     const EntryStore &m_store;
     LeaveConfirmation &m_leaveConfirmation;
     ResultMessage &m_message;

@@ -2,7 +2,7 @@
 
 #include "app/server/common/request.h"
 #include "app/server/storage/transaction.h"
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/sessionmessages.h"
 
 namespace daybook::server {

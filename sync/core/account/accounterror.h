@@ -12,7 +12,7 @@ namespace daybook {
 /// unreachable, or the user has deleted the entry; libsecret reports these cases in the same way.
 inline constexpr QLatin1StringView keychainLockedCode{"KEYCHAIN_LOCKED"};
 
-/// The error of a request of AccountManager.
+/// The error of a request for an account.
 struct AccountError : Error
 {
     enum class Reason {
@@ -43,7 +43,7 @@ struct AccountError : Error
     bool operator==(const AccountError &) const = default;
 };
 
-/// The result of a request of AccountManager. Converts to a Result<T>, which keeps only the Error.
+/// The result of a request for an account. Converts to a Result<T>, which keeps only the Error.
 template<typename T>
 using AccountResult = Result<T, AccountError>;
 

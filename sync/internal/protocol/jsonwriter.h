@@ -16,7 +16,7 @@ struct JsonValue;
 /// Builds one compact JSON object.
 ///
 /// Members appear in call order, so the output is deterministic.
-class JsonWriter
+class DAYBOOKSYNC_EXPORT JsonWriter
 {
 public:
     JsonWriter &text(QAnyStringView name, const QString &value);
@@ -38,10 +38,10 @@ private:
 };
 
 /// Returns \p text as a quoted and escaped JSON string.
-QByteArray jsonString(const QString &text);
+DAYBOOKSYNC_EXPORT QByteArray jsonString(const QString &text);
 /// Serializes \p value without whitespace. Numbers keep their original digits.
 QByteArray serializeJson(const JsonValue &value);
 /// Returns a JSON array of \p elements, which must be serialized JSON.
-QByteArray jsonArray(const QList<QByteArray> &elements);
+DAYBOOKSYNC_EXPORT QByteArray jsonArray(const QList<QByteArray> &elements);
 
 } // namespace daybook

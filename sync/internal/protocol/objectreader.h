@@ -18,7 +18,7 @@ constexpr qint64 unlimitedInteger = std::numeric_limits<qint64>::max();
 ///
 /// If a member is missing or invalid, the accessor records an error and returns a default value. Check
 /// isValid() after reading all members. Member names must be ASCII. The JsonValue must outlive the reader.
-class ObjectReader
+class DAYBOOKSYNC_EXPORT ObjectReader
 {
 public:
     /// If \p value is not an object, records a single error with an empty pointer.

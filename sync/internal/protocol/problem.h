@@ -70,7 +70,7 @@ struct ProblemInfo
     bool retryable; ///< the same request may succeed later
 };
 
-const ProblemInfo &problemInfo(ProblemCode code);
+DAYBOOKSYNC_EXPORT const ProblemInfo &problemInfo(ProblemCode code);
 std::optional<ProblemCode> problemCodeFromName(QStringView name);
 
 /// An invalid member of a request body.

@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/servicefixture.h"
 #include "tests/support/testtrackers.h"

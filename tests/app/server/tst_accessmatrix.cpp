@@ -1,7 +1,7 @@
 #include "app/server/api/router.h"
 #include "app/server/auth/accountservice.h"
 #include "app/server/trackers/daybookendpoints.h"
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"

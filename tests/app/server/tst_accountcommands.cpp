@@ -1,4 +1,4 @@
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "tests/app/server/servicefixture.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/programs.h"

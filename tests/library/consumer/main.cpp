@@ -36,5 +36,9 @@ int main(int argc, char **argv)
         qFatal("The id differs from its text form.");
     if (badgeIcon(SyncState::Synced).pixmap(16).isNull())
         qFatal("The icons are missing.");
+    if (AccountManagement(database).devices().result().error().kind != ErrorKind::Credentials)
+        qFatal("A request without an account has the wrong error.");
+    if (Invitation::fromLink("no link"))
+        qFatal("A text without a link is accepted as an invitation.");
     return 0;
 }

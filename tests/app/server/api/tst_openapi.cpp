@@ -7,7 +7,7 @@
 #include "app/server/trackers/readingrequest.h"
 #include "app/server/webhooks/webhookdispatcher.h"
 #include "sync/internal/protocol/batchmessages.h"
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/api/openapidocument.h"
 #include "tests/app/server/phonehelpers.h"

@@ -3,7 +3,7 @@
 #include "models/calendar/accountsettings.h"
 #include "models/tracker/editing/unitcorrection.h"
 #include "models/tracker/trackerrecord.h"
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/support/testing.h"

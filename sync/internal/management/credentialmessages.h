@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/account/credential.h"
+#include "sync/management/types/credential.h"
 #include "sync/internal/protocol/problem.h"
 
 #include <QByteArray>
@@ -33,7 +33,7 @@ std::optional<QList<Credential>> decodeCredentials(const QByteArray &body);
 struct PairingRequest
 {
     QString name;       ///< of the phone; 1 to 64 code points
-    QStringList grants; ///< at least one; see AccountManager::createPairing()
+    QStringList grants; ///< at least one; see AccountManagement::createPairing()
 };
 
 QByteArray encodePairingRequest(const PairingRequest &request);

@@ -1,15 +1,15 @@
-#include "sync/account/accountclient.h"
-
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/account/accountmanager_p.h"
+#include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/sessionmessages.h"
+#include "sync/management/accountmanagement.h"
+#include "tests/support/accounthelpers.h"
 #include "tests/support/faketransport.h"
-#include "tests/support/memorytokenstore.h"
 #include "tests/support/testing.h"
 
 #include <QScopeGuard>
-#include <QSignalSpy>
+#include <QTemporaryDir>
 
-namespace daybook::tst_accountclient {
+namespace daybook::tst_managementrequests {
 
 using namespace Qt::StringLiterals;
 using Reason = AccountError::Reason;
@@ -32,57 +32,90 @@ TransportReply invalidMemberReply(const QString &pointer)
     return serverReply(422, encodeProblem(validationFailed({{pointer, u"is unsuitable"_s}})));
 }
 
+/// Lets several requests, each of which owns its transport, share one FakeTransport.
+class ForwardingTransport final : public Transport
+{
+public:
+    explicit ForwardingTransport(Transport &target) : m_target(target) {}
+
+    std::unique_ptr<TransportCall> send(const TransportRequest &request, Handler handler) override
+    {
+        return m_target.send(request, std::move(handler));
+    }
+
+private:
+    Transport &m_target;
+};
+
+/// Returns a keychain that is unavailable, so that the tokens stay in memory.
+Keychain unavailableKeychain()
+{
+    Keychain keychain;
+    keychain.read = [](QObject *, const KeychainKey &, const KeychainCallback &done) { done({}); };
+    keychain.remove = keychain.read;
+    keychain.write = [](QObject *, const KeychainKey &, const QByteArray &, const KeychainCallback &done) { done({}); };
+    return keychain;
+}
+
 } // namespace
 
-/// Tests AccountClient with a fake transport.
-class TestAccountClient : public QObject
+/// Tests AccountManagement with a fake transport.
+class TestManagementRequests : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void init()
     {
-        m_storage = std::make_shared<MemoryTokenStore::Storage>();
-        m_storage->tokens = {u"access-1"_s, u"refresh-1"_s};
-        m_errors.clear();
         Account account;
         account.serverOrigin = u"https://example.org/daybook"_s;
         account.serverAccountId = u"account-1"_s;
-        auto transport = std::make_unique<FakeTransport>();
-        m_network = transport.get();
-        m_client = std::make_unique<AccountClient>(account, std::make_unique<MemoryTokenStore>(m_storage),
-                                                   std::move(transport));
-        connect(m_client.get(), &AccountClient::failed, this,
-                [this](const AccountError &error) { m_errors.append(error); });
+        const CredentialScope scope{.dataFolder = m_folder.path(),
+                                    .serverOrigin = account.serverOrigin,
+                                    .serverAccountId = account.serverAccountId,
+                                    .memory = m_memory,
+                                    .keychain = unavailableKeychain()};
+        m_memory->setTokens(TokenPair{u"access-1"_s, u"refresh-1"_s});
+        m_network = std::make_unique<FakeTransport>();
+        m_accounts = std::make_unique<AccountManager>(DatabaseHandle());
+        AccountManagerPrivate &manager = AccountManagerPrivate::get(*m_accounts);
+        manager.sessions->scopes[{account.serverOrigin, account.serverAccountId}] = scope;
+        manager.shownAccount = [account] { return account; };
+        manager.transportDecorator = [this](const std::unique_ptr<Transport> &) {
+            return std::make_unique<ForwardingTransport>(*m_network);
+        };
+        m_management = std::make_unique<AccountManagement>(*m_accounts);
     }
 
-    void cleanup() { m_client.reset(); }
+    void cleanup()
+    {
+        m_management.reset();
+        m_accounts.reset();
+    }
 
     void changesPasswordAfterRefreshingExpiredToken()
     {
-        const QSignalSpy changed(m_client.get(), &AccountClient::passwordChanged);
-        m_client->changePassword(u"old"_s, u"new"_s);
+        const auto changed = m_management->changePassword(u"old"_s, u"new"_s);
         respond({problemReply(401, "TOKEN_EXPIRED"), refreshReply(), serverReply(204)});
-        QCOMPARE(changed.size(), 1);
-        QVERIFY(m_errors.isEmpty());
+        QVERIFY(awaitResult(changed));
         QCOMPARE(requestLine(2), "PUT /daybook/v1/accounts/me/password");
         const TransportRequest &request = m_network->lastRequest();
         QCOMPARE(request.body, encodePasswordChange({u"old"_s, u"new"_s}));
         QCOMPARE(request.header("Authorization"), "Bearer access-2");
         QCOMPARE(request.header("Daybook-Account"), "account-1");
-        QCOMPARE(m_storage->tokens, (TokenPair{u"access-2"_s, u"refresh-2"_s}));
+        QCOMPARE(m_memory->tokens(), (TokenPair{u"access-2"_s, u"refresh-2"_s}));
     }
 
     void runsOverlappingRequests()
     {
-        const QSignalSpy devices(m_client.get(), &AccountClient::devicesListed);
-        const QSignalSpy tokens(m_client.get(), &AccountClient::apiTokensListed);
-        const QSignalSpy signedOut(m_client.get(), &AccountClient::deviceSignedOut);
-        const QSignalSpy revoked(m_client.get(), &AccountClient::apiTokenRevoked);
-        m_client->listDevices();
-        m_client->listApiTokens();
-        m_client->signOutDevice(u"d1"_s);
-        m_client->revokeApiToken(u"t?1"_s);
+        // Waiting for each request fixes their order.
+        const auto devices = m_management->devices();
+        WAIT_COMPARE(m_network->inFlightCount(), 1U);
+        const auto tokens = m_management->apiTokens();
+        WAIT_COMPARE(m_network->inFlightCount(), 2U);
+        const auto signedOut = m_management->signOutDevice(u"d1"_s);
+        WAIT_COMPARE(m_network->inFlightCount(), 3U);
+        const auto revoked = m_management->revokeApiToken(u"t?1"_s);
         WAIT_COMPARE(m_network->inFlightCount(), 4U);
         QCOMPARE(requestLine(0), "GET /daybook/v1/sessions");
         QCOMPARE(requestLine(1), "GET /daybook/v1/tokens");
@@ -93,13 +126,11 @@ private Q_SLOTS:
         m_network->respond(1, serverReply(200, encodeCredentials({scale})));
         m_network->respond(0, serverReply(200, encodeCredentials({})));
         m_network->respond(2, problemReply(404, "NOT_FOUND"));
-        QCOMPARE(revoked.value(0).value(0).toString(), u"t?1"_s);
-        QCOMPARE(tokens.value(0).value(0).value<QList<Credential>>(), QList{scale});
-        QCOMPARE(devices.size(), 1);
-        QVERIFY(signedOut.isEmpty());
-        QCOMPARE(m_errors.size(), 1);
-        QCOMPARE(m_errors[0].kind, ErrorKind::NotFound);
-        QCOMPARE(m_errors[0].reason, Reason::Other);
+        QVERIFY(awaitResult(revoked));
+        QCOMPARE(*awaitResult(tokens), QList{scale});
+        QVERIFY(awaitResult(devices)->isEmpty());
+        QCOMPARE(awaitResult(signedOut).error().kind, ErrorKind::NotFound);
+        QCOMPARE(awaitResult(signedOut).error().reason, Reason::Other);
     }
 
 #ifndef Q_OS_WIN // A Windows process cannot select these time zones.
@@ -116,13 +147,12 @@ private Q_SLOTS:
         const auto restoreZone =
             qScopeGuard([zone = qgetenv("TZ")] { zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone); });
         qputenv("TZ", QTest::currentDataTag());
-        const QSignalSpy created(m_client.get(), &AccountClient::apiTokenCreated);
         const NewApiToken token{scale, u"daybook_secret"_s};
-        m_client->createApiToken(scale.name, scale.scope);
+        const auto created = m_management->createApiToken(scale.name, scale.scope);
         respond({serverReply(201, encodeNewApiToken(token))});
         QCOMPARE(requestLine(0), "POST /daybook/v1/tokens");
         QCOMPARE(m_network->lastRequest().body, encodeApiTokenRequest({scale.name, scale.scope, timeZone}));
-        QCOMPARE(created.value(0).value(0).value<NewApiToken>(), token);
+        QCOMPARE(*awaitResult(created), token);
     }
 #endif
 
@@ -161,14 +191,12 @@ private Q_SLOTS:
     void reportsReason()
     {
         QFETCH(Replies, replies);
-        const QSignalSpy listed(m_client.get(), &AccountClient::apiTokensListed);
-        m_client->listApiTokens();
+        const auto listed = m_management->apiTokens();
         respond(replies);
-        WAIT_COMPARE(m_errors.size(), 1);
-        QTEST(m_errors[0].reason, "reason");
+        const AccountError error = awaitResult(listed).error();
+        QTEST(error.reason, "reason");
         QCOMPARE(m_network->requestCount(), size_t(replies.size()));
-        QVERIFY(listed.isEmpty());
-        QVERIFY(m_storage->tokens || m_errors[0].reason == Reason::SessionEnded);
+        QVERIFY(m_memory->tokens() || error.reason == Reason::SessionEnded);
     }
 
     void reportsInvalidField_data()
@@ -181,12 +209,12 @@ private Q_SLOTS:
 
     void reportsInvalidField()
     {
-        m_client->changePassword(u"old"_s, u"new"_s);
+        const auto changed = m_management->changePassword(u"old"_s, u"new"_s);
         respond({invalidMemberReply(QString::fromLatin1(QTest::currentDataTag()))});
-        QCOMPARE(m_errors.size(), 1);
-        QCOMPARE(m_errors[0].reason, Reason::InvalidField);
-        QTEST(m_errors[0].field, "field");
-        QCOMPARE(m_errors[0].serverReason, u"is unsuitable"_s);
+        const AccountError error = awaitResult(changed).error();
+        QCOMPARE(error.reason, Reason::InvalidField);
+        QTEST(error.field, "field");
+        QCOMPARE(error.serverReason, u"is unsuitable"_s);
     }
 
 private:
@@ -205,14 +233,15 @@ private:
         return request.method + ' ' + request.url.path(QUrl::FullyEncoded).toLatin1();
     }
 
-    std::shared_ptr<MemoryTokenStore::Storage> m_storage;
-    FakeTransport *m_network = nullptr;
-    std::unique_ptr<AccountClient> m_client;
-    QList<AccountError> m_errors;
+    QTemporaryDir m_folder;
+    std::shared_ptr<TokenMemory> m_memory = std::make_shared<TokenMemory>();
+    std::unique_ptr<FakeTransport> m_network;
+    std::unique_ptr<AccountManager> m_accounts;
+    std::unique_ptr<AccountManagement> m_management;
 };
 
-DAYBOOK_TEST(TestAccountClient)
+DAYBOOK_TEST(TestManagementRequests)
 
-} // namespace daybook::tst_accountclient
+} // namespace daybook::tst_managementrequests
 
-#include "tst_accountclient.moc"
+#include "tst_managementrequests.moc"

@@ -1,4 +1,4 @@
-#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/management/credentialmessages.h"
 
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/objectreader.h"

@@ -1,4 +1,4 @@
-#include "sync/core/account/invitation.h"
+#include "sync/management/types/invitation.h"
 
 #include "sync/core/account/serveraddress.h"
 

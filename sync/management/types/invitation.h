@@ -9,7 +9,7 @@
 namespace daybook {
 
 /// A single-use code from the server's operator, which creates an account or resets a password.
-struct DAYBOOKSYNC_EXPORT Invitation
+struct DAYBOOKSYNC_MANAGEMENT_EXPORT Invitation
 {
     QString server;        ///< see canonicalServerAddress()
     QString code;          ///< 32 lowercase hexadecimal digits; never log it

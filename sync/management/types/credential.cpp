@@ -1,4 +1,4 @@
-#include "sync/core/account/credential.h"
+#include "sync/management/types/credential.h"
 
 #include <algorithm>
 

@@ -18,8 +18,8 @@ enum class AccessScope {
 };
 
 /// Returns the name of \p scope in the protocol: `device`, `add`, `read` or `phone`.
-DAYBOOKSYNC_EXPORT QString accessScopeName(AccessScope scope);
-DAYBOOKSYNC_EXPORT std::optional<AccessScope> accessScopeFromName(QStringView name);
+DAYBOOKSYNC_MANAGEMENT_EXPORT QString accessScopeName(AccessScope scope);
+DAYBOOKSYNC_MANAGEMENT_EXPORT std::optional<AccessScope> accessScopeFromName(QStringView name);
 
 /// Describes a signed-in device, a paired phone or an API token. Contains no secret.
 struct Credential
@@ -43,11 +43,11 @@ struct Credential
 ///
 /// When that device is signed out remotely, the server revokes the read-only tokens in the result. Ask the
 /// user about the add-only tokens, because a sensor with a revoked token loses its readings.
-DAYBOOKSYNC_EXPORT QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials,
+DAYBOOKSYNC_MANAGEMENT_EXPORT QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials,
                                                              const QString &deviceId);
 /// Returns the API tokens in \p credentials, except for those of the current device in \p credentials, if
 /// any. A password change treats them as described for tokensAffectedBySignOut().
-DAYBOOKSYNC_EXPORT QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
+DAYBOOKSYNC_MANAGEMENT_EXPORT QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
 
 /// A newly created API token. The server stores only a hash, so it cannot return the secret again.
 struct NewApiToken
