@@ -70,6 +70,7 @@ if(DAYBOOK_INSTALL_LIBRARY)
 endif()
 
 daybook_add_module(Core daybook_core daybook_protocol daybook_store daybook_client)
+set_target_properties(DaybookSyncCore PROPERTIES DAYBOOK_INSTALLED_HEADERS "${installed_headers}") # For the reference.
 target_link_libraries(DaybookSyncCore PUBLIC Qt6::Core Qt6::Network PRIVATE Qt6::Sql)
 if(DAYBOOK_KEYCHAIN)
   target_link_libraries(DaybookSyncCore PRIVATE qt6keychain)

@@ -408,7 +408,8 @@ Result<Account> AccountManagerPrivate::signedInAccount() const
 {
     Result<Account> account = shownAccount ? shownAccount() : q.current();
     if (account && account->isLocalOnly())
-        return Error{ErrorKind::Credentials, errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))};
+        return Error{ErrorKind::Credentials,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))};
     return account;
 }
 

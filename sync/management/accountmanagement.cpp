@@ -85,7 +85,8 @@ private:
         if (token.kind != TokenResult::Kind::Token)
             return m_onError(errorForTokenResult(token));
         m_call = m_transport->sendForAccount(
-            accountManagementRequest(m_account, m_request.method, m_request.path, m_request.body, token.accessToken),
+            accountManagementRequest(m_account, m_request.method, m_request.path, m_request.body,
+                                     token.accessToken),
             [this, accessToken = token.accessToken](const TransportReply &reply) {
                 const auto call = std::move(m_call); // Keeps the call alive, because it owns this lambda.
                 handleReply(accessToken, reply);
@@ -97,7 +98,8 @@ private:
         AccountError error = errorFromReply(m_account.serverOrigin, reply);
         // A wrong current password also has status 401. Repeating it would count as a second failed attempt.
         if (reply.status == 401 && error.reason == AccountError::Reason::SessionEnded)
-            return m_tokenProvider.requestTokenAfterRejection(accessToken, [this](const TokenResult &token) { send(token); });
+            return m_tokenProvider.requestTokenAfterRejection(
+                accessToken, [this](const TokenResult &token) { send(token); });
         if (hasProtocolHeader(reply))
             m_tokenProvider.markAccepted(accessToken);
         if (isServerSuccess(reply) && m_onSuccess(reply.body))
@@ -119,15 +121,16 @@ private:
     std::unique_ptr<TransportCall> m_call;
 };
 
-/// Sends \p request for the current account. \p decode converts the body of a successful response, and returns
-/// no value if the body is invalid.
+/// Sends \p request for the current account. \p decode converts the body of a successful response, and
+/// returns no value if the body is invalid.
 template<typename T, typename Decode>
 QFuture<AccountResult<T>> sendRequest(AccountManager &accounts, const AccountRequest &request, Decode decode)
 {
     const AccountManagerPrivate &manager = AccountManagerPrivate::get(accounts);
     auto *call = new PendingCall<AccountResult<T>>(manager.accountRequests.get());
     const auto finish = [&accounts, call](const AccountResult<T> &result) {
-        call->setParent(&accounts); // The continuation may sign out, which must not delete the running client.
+        call->setParent(
+            &accounts); // The continuation may sign out, which must not delete the running client.
         call->finish(result);
     };
     if (const Result<Account> account = manager.signedInAccount()) {
@@ -147,12 +150,16 @@ QFuture<AccountResult<T>> sendRequest(AccountManager &accounts, const AccountReq
 /// Sends \p request for the current account, and ignores the body of a successful response.
 QFuture<AccountResult<void>> sendRequest(AccountManager &accounts, const AccountRequest &request)
 {
-    return sendRequest<void>(accounts, request, [](const QByteArray &, const Account &) { return std::make_optional<AccountResult<void>>(); });
+    return sendRequest<void>(accounts, request, [](const QByteArray &, const Account &) {
+        return std::make_optional<AccountResult<void>>();
+    });
 }
 
 QFuture<AccountResult<QList<Credential>>> listCredentials(AccountManager &accounts, const char *collection)
 {
-    return sendRequest<QList<Credential>>(accounts, {"GET", collection}, [](const QByteArray &body, const Account &) { return decodeCredentials(body); });
+    return sendRequest<QList<Credential>>(
+        accounts, {"GET", collection},
+        [](const QByteArray &body, const Account &) { return decodeCredentials(body); });
 }
 
 } // namespace
@@ -168,9 +175,11 @@ AccountManagement::AccountManagement(AccountManager &accounts, QObject *parent)
 {
 }
 
-QFuture<AccountResult<void>> AccountManagement::changePassword(const QString &currentPassword, const QString &newPassword)
+QFuture<AccountResult<void>> AccountManagement::changePassword(const QString &currentPassword,
+                                                               const QString &newPassword)
 {
-    return sendRequest(m_accounts, {"PUT", path::password, encodePasswordChange({currentPassword, newPassword})});
+    return sendRequest(m_accounts,
+                       {"PUT", path::password, encodePasswordChange({currentPassword, newPassword})});
 }
 
 QFuture<AccountResult<void>> AccountManagement::deleteAccount(const QString &password)
@@ -188,7 +197,8 @@ QFuture<AccountResult<void>> AccountManagement::signOutDevice(const QString &id)
     return sendRequest(m_accounts, {"DELETE", credentialPath(path::sessions, id)});
 }
 
-QFuture<AccountResult<Pairing>> AccountManagement::createPairing(const QString &name, const QStringList &grants)
+QFuture<AccountResult<Pairing>> AccountManagement::createPairing(const QString &name,
+                                                                 const QStringList &grants)
 {
     const auto decode = [](const QByteArray &body, const Account &account) {
         std::optional<Pairing> pairing = decodePairing(body);
@@ -196,7 +206,8 @@ QFuture<AccountResult<Pairing>> AccountManagement::createPairing(const QString &
             pairing->pageAddress = account.serverOrigin + QLatin1StringView(path::webApp) + u'/';
         return pairing;
     };
-    return sendRequest<Pairing>(m_accounts, {"POST", path::pairings, encodePairingRequest({name, grants})}, decode);
+    return sendRequest<Pairing>(m_accounts, {"POST", path::pairings, encodePairingRequest({name, grants})},
+                                decode);
 }
 
 QFuture<AccountResult<QList<Credential>>> AccountManagement::apiTokens()
@@ -210,7 +221,9 @@ QFuture<AccountResult<NewApiToken>> AccountManagement::createApiToken(const QStr
     const QByteArray zone = QTimeZone::systemTimeZoneId();
     const QString timeZone =
         QTimeZone::availableTimeZoneIds().contains(zone) ? QString::fromUtf8(zone) : QString();
-    return sendRequest<NewApiToken>(m_accounts, {"POST", path::tokens, encodeApiTokenRequest({name, scope, timeZone})}, [](const QByteArray &body, const Account &) { return decodeNewApiToken(body); });
+    return sendRequest<NewApiToken>(
+        m_accounts, {"POST", path::tokens, encodeApiTokenRequest({name, scope, timeZone})},
+        [](const QByteArray &body, const Account &) { return decodeNewApiToken(body); });
 }
 
 QFuture<AccountResult<void>> AccountManagement::revokeApiToken(const QString &id)

@@ -40,7 +40,7 @@ TransportRequest refreshRequest(const QString &serverOrigin, const QString &refr
 TransportRequest signOutRequest(const QString &serverOrigin, const QString &accessToken);
 /// Returns a request for the password, the devices or the API tokens of \p account. \p json may be empty.
 DAYBOOKSYNC_EXPORT TransportRequest accountManagementRequest(const Account &account, const QByteArray &method,
-                                          const QByteArray &path, const QByteArray &json,
-                                          const QString &accessToken);
+                                                             const QByteArray &path, const QByteArray &json,
+                                                             const QString &accessToken);
 
 } // namespace daybook

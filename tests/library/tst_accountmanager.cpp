@@ -166,7 +166,9 @@ private Q_SLOTS:
     void continuationOfAccountRequestMaySignOut()
     {
         QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
-        const auto signOut = [this](const AccountResult<void> &deleted) { return deleted && m_database->signOut(); };
+        const auto signOut = [this](const AccountResult<void> &deleted) {
+            return deleted && m_database->signOut();
+        };
         QVERIFY(awaitResult(AccountManagement(*m_database).deleteAccount(password).then(signOut)));
         QVERIFY(m_database->account().isLocalOnly());
     }

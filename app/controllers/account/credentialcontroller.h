@@ -64,7 +64,8 @@ private:
 
     template<typename Handler, typename T, typename... Parameters, typename... Arguments>
     void request(const Handler &onSuccess, const ErrorHandler &onError,
-                 QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...), const Arguments &...arguments);
+                 QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...),
+                 const Arguments &...arguments);
 
     const Clock &m_clock;
     Database &m_database;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/management/types/credential.h"
 #include "sync/internal/protocol/problem.h"
+#include "sync/management/types/credential.h"
 
 #include <QByteArray>
 

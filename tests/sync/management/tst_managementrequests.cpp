@@ -53,7 +53,9 @@ Keychain unavailableKeychain()
     Keychain keychain;
     keychain.read = [](QObject *, const KeychainKey &, const KeychainCallback &done) { done({}); };
     keychain.remove = keychain.read;
-    keychain.write = [](QObject *, const KeychainKey &, const QByteArray &, const KeychainCallback &done) { done({}); };
+    keychain.write = [](QObject *, const KeychainKey &, const QByteArray &, const KeychainCallback &done) {
+        done({});
+    };
     return keychain;
 }
 
