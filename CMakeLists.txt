@@ -33,6 +33,7 @@ if(DAYBOOK_LIBRARY_ONLY)
   set(DAYBOOK_SERVER OFF)
   set(DAYBOOK_PRECOMPILED_HEADERS OFF)
   find_package(Qt6 6.4 QUIET OPTIONAL_COMPONENTS Concurrent Widgets) # For DaybookSync::Widgets
+  find_package(Qt6 6.4 QUIET OPTIONAL_COMPONENTS LinguistTools)
 elseif(BUILD_SHARED_LIBS)
   message(FATAL_ERROR "The programs link the library statically. Add -DDAYBOOK_LIBRARY_ONLY=ON to build it shared.")
 else()

@@ -59,7 +59,9 @@ if(DAYBOOK_INSTALL_LIBRARY)
   include(CMakePackageConfigHelpers)
   include(GNUInstallDirs)
   set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/DaybookSync)
-  configure_file(${CMAKE_CURRENT_LIST_DIR}/DaybookSyncConfig.cmake.in DaybookSyncConfig.cmake @ONLY)
+  set(translations_folder ${CMAKE_INSTALL_DATADIR}/daybooksync/translations)
+  configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/DaybookSyncConfig.cmake.in DaybookSyncConfig.cmake
+    INSTALL_DESTINATION ${package_folder} PATH_VARS translations_folder NO_CHECK_REQUIRED_COMPONENTS_MACRO NO_SET_AND_CHECK_MACRO)
   write_basic_package_version_file(DaybookSyncConfigVersion.cmake
     VERSION ${package_version} COMPATIBILITY SameMajorVersion)
   install(FILES ${installed_headers} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/DaybookSync COMPONENT library)
@@ -83,3 +85,5 @@ if(TARGET daybook_widgets)
   daybook_add_module(Widgets daybook_widgets)
   target_link_libraries(DaybookSyncWidgets PUBLIC DaybookSyncCore Qt6::Widgets PRIVATE Qt6::Concurrent)
 endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/LibraryTranslations.cmake)

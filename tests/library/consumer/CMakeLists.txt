@@ -2,6 +2,8 @@
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 
+add_custom_target(docs) # The library must not define a target with this name.
+
 if(METHOD STREQUAL add_subdirectory)
   add_subdirectory(${DAYBOOK_SOURCE} daybook)
 elseif(METHOD STREQUAL FetchContent)
@@ -24,3 +26,4 @@ file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.h ${includes})
 add_executable(consumer main.cpp)
 target_include_directories(consumer PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(consumer PRIVATE DaybookSync::Management DaybookSync::Widgets)
+target_compile_definitions(consumer PRIVATE TRANSLATIONS_DIR="${DaybookSync_TRANSLATIONS_DIR}")

@@ -1,6 +1,6 @@
 // Usage: consumer DATABASE
 //
-// Saves a record, and reads it back through the model.
+// Saves a record, and reads it back through the model. Uses each module and the translations.
 
 #include "allheaders.h"
 
@@ -9,6 +9,7 @@
 #include <DaybookSync/SyncState>
 
 #include <QApplication>
+#include <QTranslator>
 
 #if defined(TRY) || defined(BOOST_VERSION) || defined(QT_NO_KEYWORDS) || defined(QT_NO_CAST_FROM_ASCII)
 #error The library defines a macro without its prefix.
@@ -40,5 +41,15 @@ int main(int argc, char **argv)
         qFatal("A request without an account has the wrong error.");
     if (Invitation::fromLink("no link"))
         qFatal("A text without a link is accepted as an invitation.");
+
+    QTranslator korean;
+    if (!korean.load(QLocale(QLocale::Korean), "daybooksync", "_", TRANSLATIONS_DIR))
+        qFatal("The Korean translation is missing.");
+    QApplication::installTranslator(&korean);
+    const QString detail = AccountManagement(database).devices().result().error().detail;
+    if (!detail.contains(u"\uACC4\uC815")) // The Korean word for "account".
+        qFatal("The error is not translated: %s", qPrintable(detail));
+    if (!korean.translate("Language", "Restart Daybook to change the language.").isEmpty())
+        qFatal("The translation contains the strings of the application.");
     return 0;
 }
