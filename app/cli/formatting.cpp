@@ -237,6 +237,7 @@ QLatin1StringView reasonName(RevisionReason reason)
     case RevisionReason::Discarded: return "discarded"_L1;
     case RevisionReason::ConflictResolved: return "conflict_resolved"_L1;
     case RevisionReason::BulkInsertUndone: return "import_undone"_L1;
+    case RevisionReason::AdjustedByServer: return "adjusted_by_server"_L1;
     }
     return {};
 }

@@ -107,6 +107,7 @@ enum class RevisionReason {
     Discarded = 4,        ///< the user discarded the change
     ConflictResolved = 5, ///< the revision is the losing side of a conflict
     BulkInsertUndone = 6, ///< the user undid the bulk insertion that added the record
+    AdjustedByServer = 7, ///< the server stored other values than this device sent
 };
 
 /// An earlier state of a record.

@@ -27,6 +27,7 @@ QString historyReasonText(RevisionReason reason)
     case RevisionReason::Deleted: return HistoryView::tr("Deleted on this device");
     case RevisionReason::Merged: return HistoryView::tr("Merged with a change from another device");
     case RevisionReason::ChangedRemotely: return HistoryView::tr("Changed on another device");
+    case RevisionReason::AdjustedByServer: return HistoryView::tr("Adjusted by the server");
     case RevisionReason::Discarded: return HistoryView::tr("Discarded on this device");
     case RevisionReason::BulkInsertUndone: return HistoryView::tr("Removed by undoing an import");
     case RevisionReason::ConflictResolved: break;
@@ -41,6 +42,7 @@ QLatin1StringView historyReasonIcon(RevisionReason reason)
     case RevisionReason::BulkInsertUndone:
     case RevisionReason::Deleted: return "delete"_L1;
     case RevisionReason::Merged:
+    case RevisionReason::AdjustedByServer:
     case RevisionReason::ChangedRemotely: return "sync-now"_L1;
     case RevisionReason::Discarded: return "discard"_L1;
     case RevisionReason::ConflictResolved: break;

@@ -229,7 +229,13 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
 
     // The record may have changed while the editor was open. Fields that the user did not touch keep their
     // current values.
-    const MergeResult merged = mergeFields(collection, initial, edited, before.fields);
+    MergeResult merged = mergeFields(collection, initial, edited, before.fields);
+    if (!merged
+             .isConflictFree()) { // The server's adjustment of the initial values is not a concurrent change.
+        TRY_ASSIGN(const Fields adjusted, m_context.revisions.adjustedState(before, edit.base));
+        if (adjusted == before.fields)
+            merged.conflicts.clear();
+    }
     if (merged.fields != edited)
         TRY(prepareFields(collection, merged.fields));
     // Saving unchanged values resends a rejected operation. It does not resolve a conflict, because the

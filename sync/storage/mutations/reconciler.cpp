@@ -36,6 +36,13 @@ bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> 
            existsOnServer(server) && operation.fields == server->fields;
 }
 
+/// Returns true if \p server, the result of \p operation, has other values than the operation sent.
+bool isAdjusted(const Operation &operation, const ServerState &server)
+{
+    return !server.deleted && operation.fields &&
+           !differingFields(*operation.fields, server.fields).isEmpty();
+}
+
 /// Returns true if \p remote has the new value of each field that \p update changes.
 bool isContainedIn(const Operation &update, const Fields &remote)
 {
@@ -103,7 +110,54 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
         return acknowledgeLate(transaction, acknowledgment, stored);
     TRY(markDone(transaction, *stored, server.version));
     TRY(updateServerState(transaction, id, versionedState(server)));
+    TRY(adoptAdjustment(transaction, *stored, server));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
+}
+
+/// Applies the differences between the \p sent operation, which is done, and its result \p server to the
+/// local state. The replaced values become a revision.
+///
+/// If an edit is queued behind the operation, its values take precedence, and it gets \p server as its merge
+/// base. Otherwise it would remove the fields that the server has added.
+Result<void> Reconciler::adoptAdjustment(Transaction &transaction, const Operation &sent,
+                                         const ServerState &server)
+{
+    if (!isAdjusted(sent, server))
+        return {};
+    TRY_ASSIGN(const auto record, m_context.records.find(sent.recordId));
+    TRY_ASSIGN(const auto later, m_context.queue.unfinishedOperations(sent.recordId));
+    if (!record || record->deleted)
+        return {};
+    if (later.isEmpty())
+        return m_context.updateLocalState(transaction, *record, server.fields,
+                                          RevisionReason::AdjustedByServer);
+    // An edit with another base version is meant to conflict.
+    const Operation &edit = later.first();
+    if (later.size() > 1 || !isUnsent(edit) || edit.mayExistOnServer || edit.baseVersion != server.version)
+        return {};
+    const Fields merged = mergeFields(record->collection, *sent.fields, record->fields, server.fields).fields;
+    if (!prepareFields(record->collection, merged))
+        return {};
+    TRY(m_context.updateLocalState(transaction, *record, merged, RevisionReason::AdjustedByServer));
+    if (merged == server.fields)
+        return m_context.replaceOperations(transaction, record->id, nullptr);
+    const Operation update =
+        makeOperation(record->collection, OperationType::Update, record->id, merged, server.version,
+                      server.fields, m_context.random, m_context.clock.now());
+    return m_context.replaceOperations(transaction, record->id, &update);
+}
+
+/// Removes the effect of the \p canceled operation from the local state if the feed has delivered its result,
+/// \p version, with adjusted values. Until the receipt, these values looked like another device's change.
+Result<void> Reconciler::revertAdjusted(Transaction &transaction, const Operation &canceled, qint64 version)
+{
+    TRY_ASSIGN(const auto record, m_context.records.find(canceled.recordId));
+    if (!record || !record->server || record->server->version != version ||
+        !isAdjusted(canceled, *record->server))
+        return {};
+    Operation adjusted = canceled;
+    adjusted.fields = record->server->fields;
+    return m_context.revertLocalState(transaction, adjusted, *record, RevisionReason::Discarded);
 }
 
 /// Reads \p operation again, even if it has finished. Returns an empty value if it has been purged.
@@ -160,13 +214,16 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
 {
     const auto &[lease, outcome, server] = acknowledgment;
     const RecordId id = lease.operation.recordId;
-    TRY_ASSIGN(const auto stored, m_context.records.find(id));
     // Status 200 instead of 201 means that the create found an existing record, so there is nothing to
     // revert.
     const bool existedBefore = lease.operation.type == OperationType::Create &&
                                lease.operation.mayExistOnServer &&
                                outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(id));
+    const bool isQueued = operation && isUnfinished(operation->state);
+    if (isQueued && operation->cancelRequested && unfinished.size() == 1 && !existedBefore)
+        TRY(revertAdjusted(transaction, *operation, server.version));
+    TRY_ASSIGN(const auto stored, m_context.records.find(id));
     TRY_ASSIGN(const bool isUnwanted, needsCompensation(acknowledgment, operation, stored));
     const bool shouldCompensate =
         isUnwanted && !existedBefore && !conflictsWithUpload(unfinished, lease.operation);
@@ -180,6 +237,8 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
         TRY(markDone(transaction, *operation, server.version));
     if (shouldCompensate)
         TRY(compensate(transaction, local, server));
+    if (isQueued && !isUnwanted)
+        TRY(adoptAdjustment(transaction, *operation, server));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 

@@ -20,7 +20,8 @@ public:
     /// record.
     ///
     /// If an operation has been superseded, discarded or canceled, a compensating operation is queued, so
-    /// that the server converges on the local state.
+    /// that the server converges on the local state. Otherwise, if the server has adjusted the sent values,
+    /// the record adopts the adjustment.
     Result<void> acknowledge(Transaction &transaction, const QList<Acknowledgment> &acknowledgments);
     /// Handles a conflict response to the leased \p operation. \p server is the current server state, or
     /// empty if the record does not exist there.
@@ -44,6 +45,8 @@ private:
     Result<void> acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment);
     Result<void> acknowledgeLate(Transaction &transaction, const Acknowledgment &acknowledgment,
                                  const std::optional<Operation> &operation);
+    Result<void> adoptAdjustment(Transaction &transaction, const Operation &sent, const ServerState &server);
+    Result<void> revertAdjusted(Transaction &transaction, const Operation &canceled, qint64 version);
     Result<void> updateServerState(Transaction &transaction, const RecordId &id,
                                    const std::optional<ServerState> &server);
     Result<std::optional<Operation>> findOperation(const Operation &operation) const;

@@ -95,19 +95,24 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
         if (isCreatedHere == false && record.server->version == 1)
             return {};
     }
+    // The server's adjustment of the saved values belongs to the change.
+    TRY_ASSIGN(const Fields after, m_context.revisions.adjustedState(record, *change.after));
+    RecordChange adjusted{change.id, std::nullopt, after, change.collection};
+    if (change.before)
+        adjusted.before = mergeFields(record.collection, *change.after, *change.before, after).fields;
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
-        mergeFields(record.collection, *change.after, change.before.value_or(*change.after), record.fields);
+        mergeFields(record.collection, after, adjusted.before.value_or(after), record.fields);
     const std::optional<Fields> restored =
         change.before ? std::optional(withKeptKeys(record.collection, merged.fields, record.fields))
                       : std::nullopt;
-    const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != change.after);
+    const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != after);
     const bool isSynced = record.server && pending.operations.isEmpty();
     if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
         (isChangedSince && !isSynced))
         return {};
     Mutation mutation =
-        isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
+        isChangedSince ? conflictingUndoMutation(restored, adjusted, record) : undoMutation(restored, record);
     mutation.revertsBulkInsert = kind == MutationKind::BulkInsert && !restored && !isChangedSince;
     if ((kind == MutationKind::Add || mutation.revertsBulkInsert) && !restored && !record.server) {
         TRY_ASSIGN(const auto isCreatedHere, m_context.records.isCreatedHere(record.id));

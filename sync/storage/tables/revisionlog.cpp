@@ -7,11 +7,16 @@
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/daysofuse.h"
 
+#include <algorithm>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Limits the cost of adjustedState().
+constexpr int maxRevisionsSearched = 100;
 
 QString recordIdsSql(const Schema &schema) { return allRecordsSql(schema, u"account_id, local_id"_s); }
 
@@ -49,6 +54,21 @@ Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) 
                      "WHERE account_id = ? AND local_id = ? "
                      "ORDER BY history_id DESC LIMIT ?"_s,
                      read, m_account, id, limit);
+}
+
+Result<Fields> RevisionLog::adjustedState(const Record &record, const Fields &fields) const
+{
+    if (fields == record.fields)
+        return fields;
+    TRY_ASSIGN(const auto revisions, revisionsOf(record.id, maxRevisionsSearched));
+    auto revision = std::ranges::find(revisions, fields, &Revision::fields);
+    if (revision == revisions.end())
+        return fields;
+    // The next newer revision, or else the record, has the state that replaced a revision.
+    for (; revision->reason == RevisionReason::AdjustedByServer; --revision)
+        if (revision == revisions.begin())
+            return record.fields;
+    return revision->fields;
 }
 
 Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &collection,

@@ -32,6 +32,9 @@ public:
     Result<void> append(Transaction &, const Record &record, RevisionReason reason, Instant now);
     /// Returns up to \p limit revisions of the record, newest first.
     Result<QList<Revision>> revisionsOf(const RecordId &id, int limit) const;
+    /// Returns the state into which the server has adjusted the recent local state \p fields of \p record, or
+    /// \p fields if the server has not adjusted it.
+    Result<Fields> adjustedState(const Record &record, const Fields &fields) const;
     /// Returns the records of \p collection that are deleted and have a revision, latest deletion first.
     Result<QList<DeletedRecord>> deletedRecords(const Collection &collection,
                                                 const Progress &progress = {}) const;
