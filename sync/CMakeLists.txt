@@ -75,6 +75,7 @@ add_library(daybook_protocol STATIC
   internal/protocol/problem.cpp internal/protocol/problem.h
   internal/protocol/recordcodec.cpp internal/protocol/recordcodec.h
   internal/protocol/recordmessages.cpp internal/protocol/recordmessages.h
+  internal/protocol/rules.h
   internal/protocol/sessionmessages.cpp internal/protocol/sessionmessages.h)
 target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::headers)
 set_source_files_properties(internal/protocol/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
@@ -176,6 +177,7 @@ add_library(daybook_client STATIC
   itemmodels/recordeditor.cpp itemmodels/recordeditor.h
   itemmodels/recordmodel.cpp itemmodels/recordmodel.h
   network/abstracttimer.h
+  network/errorreason.cpp network/errorreason.h
   network/eventlooptimer.cpp network/eventlooptimer.h
   network/faultinjector.cpp network/faultinjector.h
   network/faultreply.cpp network/faultreply.h

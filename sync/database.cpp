@@ -199,7 +199,7 @@ void Database::signInAs(const QString &server, const QString &accountId)
     reportSignIn(*this, d->accounts().signInAs(server, accountId));
 }
 
-void Database::signOut() { reportAccountAction(*this, d->accounts().signOut(d->account().id)); }
+void Database::signOut() { reportAccountAction(*this, d->signOut()); }
 
 void Database::removeAccountData()
 {

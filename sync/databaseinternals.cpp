@@ -242,6 +242,8 @@ AccountManager &Database::accounts() const { return d->accounts; }
 
 Account DatabaseInternals::account() const { return d->shownAccount(); }
 
+Result<void> DatabaseInternals::signOut() { return d->accounts.signOut(account().id); }
+
 ServiceStatus DatabaseInternals::status() const
 {
     return d->service ? d->service->status() : ServiceStatus();

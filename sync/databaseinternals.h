@@ -51,6 +51,7 @@ public:
     AccountManager &accounts() const;
     /// Returns the current account, or a default-constructed value if the database is not open.
     Account account() const;
+    Result<void> signOut(); ///< calls AccountManager::signOut() for the current account
     /// Returns the state of syncing, or a default-constructed value for the local-only account.
     ServiceStatus status() const;
     void syncNow();

@@ -8,6 +8,7 @@
 
 #include <DaybookSync/Backup>
 #include <DaybookSync/DailySnapshot>
+#include <DaybookSync/FieldsJson>
 #include <DaybookSync/Housekeeping>
 #include <DaybookSync/LostRecords>
 #include <DaybookSync/SnapshotFolder>

@@ -10,6 +10,8 @@
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QJsonDocument>
 
 namespace daybook {

@@ -6,7 +6,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/text.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 
 #include <QJsonArray>
 #include <QTimer>
@@ -81,16 +81,16 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
     Database database;
     const auto stop = [&] {
         if (!finalStatus)
-            finalStatus = database.status();
+            finalStatus = database.internals().status();
         loop.quit();
     };
     QObject::connect(&database, &Database::statusChanged, &loop, [&] {
-        const ServiceStatus status = database.status();
+        const ServiceStatus status = database.internals().status();
         const QLatin1StringView activity = status.isRepairing ? "Repairing"_L1 : "Syncing"_L1;
         context.console.showProgress(
             u"%1: %2 sent, %3 received"_s.arg(activity).arg(status.totalSent).arg(status.totalReceived));
     });
-    QObject::connect(&database, &Database::faultHit, &loop, [&](const FaultHit &hit) {
+    QObject::connect(&database.internals(), &DatabaseInternals::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
         needsRetry |= hit.fault == Fault{Fault::Kind::Late}.toText();
         context.console.printDiagnostic(toLine(hit));
@@ -106,16 +106,16 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
     timeout.callOnTimeout(&loop, stop);
     timeout.start(std::chrono::seconds(arguments.timeoutSeconds.value_or(maxSecondsWithoutProgress)));
     QObject::connect(&database, &Database::statusChanged, &timeout, [&, lastCount = qint64(0)]() mutable {
-        const ServiceStatus status = database.status();
+        const ServiceStatus status = database.internals().status();
         const qint64 count = status.totalSent + status.totalReceived + status.receivedCount;
         if (std::exchange(lastCount, count) < count && !arguments.timeoutSeconds)
             timeout.start();
     });
-    database.setFaults(arguments.faults);
-    TRY(database.open(
+    database.internals().setFaults(arguments.faults);
+    TRY(database.internals().open(
         context.paths.databasePath(), daybookSchema(),
         {.accounts = accountOptions(context.paths), .syncMode = DatabaseOptions::SyncMode::Once}));
-    if (database.account().isLocalOnly())
+    if (database.internals().account().isLocalOnly())
         return notSignedInError();
     loop.exec();
 
@@ -124,7 +124,7 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
             u"No request was affected by a fault. Check the options on= and record=."_s);
     if (storeError)
         return *storeError;
-    run.status = finalStatus.value_or(database.status());
+    run.status = finalStatus.value_or(database.internals().status());
     return run;
 }
 

@@ -1,5 +1,7 @@
 #include "app/controllers/accountsession.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -44,7 +46,7 @@ Result<std::unique_ptr<RecordStore>> AccountSession::openStore(const DatabaseHan
 
 AccountSession::AccountSession(Database &database, const Clock &clock)
     : m_database(database),
-      m_store(static_cast<EntryStore &>(database.store())),
+      m_store(static_cast<EntryStore &>(database.internals().store())),
       m_model(m_store, clock),
       m_viewStateRefresh({.delay = viewStateInterval})
 {
@@ -63,8 +65,10 @@ AccountSession::AccountSession(Database &database, const Clock &clock)
     connect(&database, &Database::reloaded, &m_model, &EntryTableModel::refresh);
     connect(&database, &Database::reloaded, &m_viewStateRefresh, &RefreshScheduler::schedule);
     connect(&database, &Database::statusChanged, &m_viewStateRefresh, &RefreshScheduler::schedule);
-    connect(&database, &Database::faultHit, &m_viewStateRefresh, &RefreshScheduler::schedule);
-    connect(&database, &Database::inspectionChanged, this, &AccountSession::updateViewState);
+    connect(&database.internals(), &DatabaseInternals::faultHit, &m_viewStateRefresh,
+            &RefreshScheduler::schedule);
+    connect(&database.internals(), &DatabaseInternals::inspectionChanged, this,
+            &AccountSession::updateViewState);
     connect(&m_store, &EntryStore::undoStateChanged, this, &AccountSession::updateViewState);
 }
 
@@ -78,10 +82,10 @@ ViewState AccountSession::withSessionState(ViewState state) const
     state.undo = m_store.undoState();
     if (state.account.isLocalOnly())
         return state;
-    state.faults = m_database.faults();
-    state.isSingleStepping = m_database.isSingleStepping();
+    state.faults = m_database.internals().faults();
+    state.isSingleStepping = m_database.internals().isSingleStepping();
     ServiceStatus &service = state.service;
-    const QString readErrorCode = std::exchange(service, m_database.status()).lastErrorCode;
+    const QString readErrorCode = std::exchange(service, m_database.internals().status()).lastErrorCode;
     if (service.lastErrorCode.isEmpty())
         service.lastErrorCode = readErrorCode;
     if (service.connection == WorkingOffline || service.connection == SignInNeeded)

@@ -5,7 +5,7 @@
 #include "sync/internal/widgets/refreshscheduler.h"
 #include "ui/presentation/viewstate.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 
 #include <QObject>
 
@@ -19,7 +19,7 @@ class AccountSession final : public QObject
     Q_OBJECT
 
 public:
-    /// The DatabaseOptions::storeFactory that this class requires.
+    /// The DatabaseInternals::Options::storeFactory that this class requires.
     static Result<std::unique_ptr<RecordStore>> openStore(const DatabaseHandle &handle);
 
     /// \p database and \p clock must outlive the session.

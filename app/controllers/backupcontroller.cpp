@@ -11,6 +11,7 @@
 #include "ui/widgets/progressdialog.h"
 
 #include <DaybookSync/Backup>
+#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/LostRecords>
 
 #include <QAction>
@@ -96,27 +97,27 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
 {
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
-    m_jobs.run(
-        [database = m_session.store().handle(), request](const Progress &progress) {
-            return restoreAccount(database, request, progress);
-        },
-        [this, receiver, isPreview = request.isPreview,
-         path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
-            if (!isPreview)
-                m_session.database().reloadRecords(); // A failed restore may have written some records.
-            if (!receiver || (isPreview && isCanceled))
-                return;
-            if (!report && report.error().code == storecode::tooOld) {
-                m_restoreDialog.reset();
-                Q_EMIT conversionRequested(path);
-            } else {
-                receiver->setResult(report);
-            }
-        },
-        [receiver](const Progress::Value &progress) {
-            if (receiver)
-                receiver->setProgress(progress.fraction);
-        });
+    m_jobs.run([database = m_session.store().handle(),
+                request](const Progress &progress) { return restoreAccount(database, request, progress); },
+               [this, receiver, isPreview = request.isPreview,
+                path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
+                   if (!isPreview)
+                       m_session.database()
+                           .internals()
+                           .reloadRecords(); // A failed restore may have written some records.
+                   if (!receiver || (isPreview && isCanceled))
+                       return;
+                   if (!report && report.error().code == storecode::tooOld) {
+                       m_restoreDialog.reset();
+                       Q_EMIT conversionRequested(path);
+                   } else {
+                       receiver->setResult(report);
+                   }
+               },
+               [receiver](const Progress::Value &progress) {
+                   if (receiver)
+                       receiver->setProgress(progress.fraction);
+               });
 }
 
 } // namespace daybook

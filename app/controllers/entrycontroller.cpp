@@ -28,6 +28,9 @@
 #include "ui/widgets/prompts.h"
 #include "ui/widgets/undokeyrouter.h"
 
+#include <DaybookSync/DatabaseInternals>
+#include <DaybookSync/RecordEditor>
+
 #include <QAction>
 #include <QMenu>
 
@@ -237,12 +240,12 @@ void EntryController::connectWindowActions()
 void EntryController::connectBulkEdit()
 {
     connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this,
-            [this] { m_session.database().reloadRecords(); });
+            [this] { m_session.database().internals().reloadRecords(); });
     connect(&m_bulkEdit, &BulkEditJob::finished, this,
             [this](const Result<void> &result, const UndoHistory &history) {
                 m_session.updateViewState();
                 store().restoreUndoHistory(history);
-                m_session.database().reloadRecords();
+                m_session.database().internals().reloadRecords();
                 if (!m_bulkEdit.isBusy())
                     m_bulkEditProgress.reset();
                 m_bulkEditHandlers.takeFirst()(result);
@@ -337,16 +340,31 @@ void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerLi
         return;
     auto *editor = new EntryEditDialog(entry, trackers, this, *store().handle().clock, &m_window);
     m_editor.reset(editor);
-    connect(editor, &EntryEditDialog::saveRequested, this, [this, editor, entry](const CheckedEntry &edited) {
-        if (!reportIfFailed(store().editEntry(entry, edited, editor->inputs().trackerToSave()), *editor))
-            return;
-        m_message.clear();
-        if (edited.fields().recordedAt != entry.fields.recordedAt)
-            m_pages.entryPage().showPeriodOf({edited.fields()});
-        if (edited.fields().label != entry.fields.label)
-            findPaymentsToLabel(edited.fields());
-        editor->accept();
+    auto *record = new RecordEditor(&m_session.database(), editor);
+    record->setRecord(entry.toRecord());
+    // The inputs depend on each other, so the dialog follows another device only while none has changed.
+    connect(record, &RecordEditor::changed, editor, [editor, record] {
+        if (const Record latest = record->record();
+            !latest.id.isNull() && editor->isVisible() && !editor->hasUnsavedChanges())
+            editor->setEntry(Entry::from(latest));
     });
+    connect(
+        editor, &EntryEditDialog::saveRequested, this, [this, editor, record](const CheckedEntry &edited) {
+            const Entry original = editor->entry();
+            const auto submit = [&] {
+                record->setRecord(original.toRecord());
+                record->setFields(edited.fields());
+                return record->submit() ? Result<void>() : record->error();
+            };
+            if (!reportIfFailed(store().editWithTracker(editor->inputs().trackerToSave(), submit), *editor))
+                return;
+            m_message.clear();
+            if (edited.fields().recordedAt != original.fields.recordedAt)
+                m_pages.entryPage().showPeriodOf({edited.fields()});
+            if (edited.fields().label != original.fields.label)
+                findPaymentsToLabel(edited.fields());
+            editor->accept();
+        });
     editor->open();
 }
 

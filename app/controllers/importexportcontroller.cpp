@@ -17,6 +17,8 @@
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/undokeyrouter.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QAction>
 #include <QClipboard>
 #include <QDir>
@@ -62,7 +64,8 @@ ImportExportController::ImportExportController(ProfilePaths paths, AccountSessio
     connect(actions.importEntries, &QAction::triggered, this, &ImportExportController::chooseImportFile);
     connect(actions.pasteEntries, &QAction::triggered, this, &ImportExportController::importClipboard);
     connect(actions.exportEntries, &QAction::triggered, this, &ImportExportController::chooseExportScope);
-    connect(&m_reload, &RefreshScheduler::due, this, [this] { m_session.database().reloadRecords(); });
+    connect(&m_reload, &RefreshScheduler::due, this,
+            [this] { m_session.database().internals().reloadRecords(); });
 }
 
 bool ImportExportController::eventFilter(QObject *watched, QEvent *event)
@@ -151,7 +154,7 @@ void ImportExportController::startImport(const ImportRequest &request)
                 return;
             if (!isPreview) {
                 m_reload.cancel();
-                m_session.database().reloadRecords();
+                m_session.database().internals().reloadRecords();
             }
             ImportReport notStarted;
             notStarted.isWriteRequested = notStarted.isCanceled = true;

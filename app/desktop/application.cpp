@@ -11,6 +11,8 @@
 #include "ui/mainwindow/trayicon.h"
 #include "ui/presentation/errortext.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QAction>
 #include <QCoreApplication>
 
@@ -45,7 +47,7 @@ Application::~Application()
 Result<void> Application::start(StartMode mode)
 {
     TRY(openProfile(nullptr));
-    if (const auto writable = m_database.store().checkWritable(); !writable)
+    if (const auto writable = m_database.internals().store().checkWritable(); !writable)
         m_window.banners().setProfileNotice(errorText(writable.error()));
     connectSingleInstance();
     connectNotifier();
@@ -74,10 +76,10 @@ Result<void> Application::startTemporary(const QString &title, const QString &no
 
 Result<void> Application::openProfile(const Database *sessionOwner)
 {
-    return m_database.open(m_paths.databasePath(), daybookSchema(),
-                           {.accounts = accountOptions(m_paths),
-                            .storeFactory = AccountSession::openStore,
-                            .sessionOwner = sessionOwner});
+    return m_database.internals().open(m_paths.databasePath(), daybookSchema(),
+                                       {.accounts = accountOptions(m_paths),
+                                        .storeFactory = AccountSession::openStore,
+                                        .sessionOwner = sessionOwner});
 }
 
 void Application::finishBackups() { m_backups.finish(); }
@@ -88,9 +90,9 @@ void Application::connectControllers()
     connect(&m_database, &Database::accountChanged, this, &Application::openWorkspace);
     connect(&m_database, &Database::failed, &m_window.message(), &ResultMessage::showSyncError);
     connect(&m_database, &Database::failed, this, &Application::offerRecovery);
-    connect(&m_database.accounts(), &AccountManager::signedIn, this, [this] {
+    connect(&m_database.internals().accounts(), &AccountManager::signedIn, this, [this] {
         if (Application *second = m_workspace->secondDevice().application()) // It shares the renewed session.
-            second->database().reloadRecords();
+            second->database().internals().reloadRecords();
     });
     connect(&m_window, &MainWindow::closed, this, &Application::closed);
     connect(&m_window, &MainWindow::inspectorCreated, this, &Application::connectInspector);
@@ -107,7 +109,7 @@ void Application::connectSyncControls()
     connect(m_window.windowActions().syncNow, &QAction::triggered, this, [this] {
         const ServiceStatus &status = m_window.state().status().service;
         if (status.connection == ServiceStatus::Connection::SignInNeeded && !status.isKeychainLocked)
-            m_signIn.signIn(m_database.account());
+            m_signIn.signIn(m_database.internals().account());
         else
             m_database.syncNow();
     });
@@ -170,7 +172,7 @@ void Application::connectSingleInstance()
 void Application::openWorkspace()
 {
     // Without an account, the window neither shows offline mode nor lets the user turn it off.
-    if (m_database.account().isLocalOnly())
+    if (m_database.internals().account().isLocalOnly())
         m_database.setWorkingOffline(false);
     m_workspace = std::make_unique<Workspace>(Workspace::Services{
         m_paths, m_clock, m_database, m_preferences, m_window, m_accounts, m_backups, m_diagnostics});

@@ -42,7 +42,7 @@ public:
     Result<void> start(StartMode mode = StartMode::Foreground);
     /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the
     /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
-    /// notifications. See DatabaseOptions for \p sessionOwner.
+    /// notifications. See DatabaseInternals::Options for \p sessionOwner.
     Result<void> startTemporary(const QString &title, const QString &notice,
                                 const Database *sessionOwner = nullptr);
     /// Writes the snapshot and the automatic backup if they are due, and waits for them. Call this before

@@ -6,6 +6,7 @@
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/pages/pagearea.h"
 
+#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/IntegrityCheck>
 
 #include <QDeadlineTimer>
@@ -70,7 +71,7 @@ Result<void> ScenarioRun::start(const QString &title, const QString &expectation
     TRY(m_application->startTemporary(tr("Scenario: %1").arg(title), expectation));
     window.setInspectorVisible(true);
     TRY(signIn(scenarioUsername));
-    database().clearTraffic();
+    database().internals().clearTraffic();
     return m_isWatched ? sleep(scenarioReadingPause) : Result<void>();
 }
 
@@ -93,11 +94,11 @@ Result<void> ScenarioRun::expect(const QString &text, const std::function<bool()
 Result<void> ScenarioRun::compareWithServer(const QStringList &values)
 {
     TRY(announce(tr("Comparing the client with the server.")));
-    database().setFaults({});
-    database().setSingleStepping(false);
+    database().internals().setFaults({});
+    database().internals().setSingleStepping(false);
     TRY(waitUntilSynced());
     TRY_ASSIGN(const ServerComparison comparison,
-               database().accounts().compareWithServer(session().account().id));
+               database().internals().accounts().compareWithServer(session().account().id));
     if (!comparison.differences.isEmpty())
         return scenarioFailure(tr("The client and the server differ in %Ln record(s).", nullptr,
                                   static_cast<int>(comparison.differences.size())));
@@ -139,9 +140,10 @@ void ScenarioRun::waitUntilStopped()
 Result<void> ScenarioRun::signIn(const QString &username)
 {
     // If the account exists and has this password, signUp() only signs in.
-    const auto future = database().accounts().signUp({m_serverUrl.toString(), username, m_password, true});
+    const auto future =
+        database().internals().accounts().signUp({m_serverUrl.toString(), username, m_password, true});
     TRY(waitUntil(tr("The account is signed in."), [&] {
-        return future.isFinished() && (!future.result() || database().status().isPullComplete);
+        return future.isFinished() && (!future.result() || database().internals().status().isPullComplete);
     }));
     m_application->window().pages().activatePage({Destination::Page::AllEntries});
     if (const auto result = future.result(); !result)
@@ -151,18 +153,20 @@ Result<void> ScenarioRun::signIn(const QString &username)
 
 void ScenarioRun::setFault(const QString &fault)
 {
-    database().setFaults(fault.isEmpty() ? QList<Fault>() : QList{Fault::fromText(fault).value()});
+    database().internals().setFaults(fault.isEmpty() ? QList<Fault>()
+                                                     : QList{Fault::fromText(fault).value()});
 }
 
 Result<void> ScenarioRun::pause()
 {
     TRY(waitUntilSynced());
-    database().setSingleStepping(true);
+    database().internals().setSingleStepping(true);
     // Pausing ends the long poll. Until then, the worker could still lease a new entry.
-    return waitUntil(tr("Syncing is paused."), [this] { return !database().status().isPullComplete; });
+    return waitUntil(tr("Syncing is paused."),
+                     [this] { return !database().internals().status().isPullComplete; });
 }
 
-void ScenarioRun::step() { database().step(); }
+void ScenarioRun::step() { database().internals().step(); }
 
 Result<RecordId> ScenarioRun::addEntry(const QString &value)
 {
@@ -188,14 +192,14 @@ Result<void> ScenarioRun::waitUntilSynced()
 {
     return waitUntil(tr("All changes are synced."), [this] {
         const auto queue = session().store().queueSummary();
-        const ServiceStatus status = database().status();
+        const ServiceStatus status = database().internals().status();
         return queue && queue->unfinished() == 0 && status.isPullComplete && !status.isBusy;
     });
 }
 
 QList<HttpExchange> ScenarioRun::exchanges(RequestPurpose::Kind kind)
 {
-    QList<HttpExchange> found = database().traffic();
+    QList<HttpExchange> found = database().internals().traffic();
     found.removeIf(
         [kind](const HttpExchange &exchange) { return exchange.purpose.kind != kind || !exchange.duration; });
     return found;

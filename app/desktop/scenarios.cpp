@@ -5,6 +5,8 @@
 #include "sync/internal/filesystem.h"
 #include "sync/internal/protocol/problem.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QCoreApplication>
 #include <QFile>
 
@@ -109,13 +111,13 @@ Result<QStringList> crashWhileSending(ScenarioRun &run)
     TRY_ASSIGN(const RecordId id, run.addEntry(u"72.4"_s));
     TRY_ASSIGN(QProcess *const sender, run.startCli({u"sync"_s, u"--fault=endless-reply"_s}));
     TRY(expectOnServer(run, u"72.4"_s));
-    run.database().reloadRecords();
+    run.database().internals().reloadRecords();
     TRY(run.announce(Scenario::tr("The process is killed.")));
     TRY(run.kill(*sender));
     TRY(run.expect(Scenario::tr("The operation is still leased by the dead process."),
                    [&] { return run.hasState(id, SyncState::Sending); }));
     TRY(run.announce(Scenario::tr("Syncing resumes, reclaims the lease and retries.")));
-    run.database().setSingleStepping(false);
+    run.database().internals().setSingleStepping(false);
     TRY(expectReplay(run, id));
     return QStringList{u"72.4"_s};
 }
@@ -202,7 +204,7 @@ Result<QStringList> signOutWhileSending(ScenarioRun &run)
     TRY_ASSIGN(const RecordId id, run.addEntry(u"72.4"_s));
     TRY(expectOnServer(run, u"72.4"_s));
     TRY(run.announce(Scenario::tr("The user signs out, and another user signs in.")));
-    TRY(run.database().signOut());
+    TRY(run.database().internals().signOut());
     TRY(run.signIn(u"other-"_s + username));
     TRY_ASSIGN(const QStringList otherValues, run.serverValues());
     TRY(run.expect(Scenario::tr("The other account has no entries, here or on the server."), [&] {
@@ -227,7 +229,7 @@ Result<QStringList> editConflict(ScenarioRun &run)
     TRY(run.runOnOtherDevice({u"edit"_s, id.toString(), u"--value=71.9"_s}));
     TRY(run.runOnOtherDevice({u"sync"_s}));
     TRY(run.announce(Scenario::tr("Syncing resumes.")));
-    run.database().setSingleStepping(false);
+    run.database().internals().setSingleStepping(false);
     TRY(run.expect(Scenario::tr("The entry is in conflict."),
                    [&] { return run.hasState(id, SyncState::Conflict); }));
     TRY(expectPushes(run, Scenario::tr("The server has refused to overwrite the newer version."),
@@ -261,7 +263,7 @@ Result<QStringList> serverRollback(ScenarioRun &run)
     TRY(run.expect(Scenario::tr("The server has lost the second entry."),
                    [&] { return restored == QStringList{u"72.1"_s}; }));
     TRY(run.announce(Scenario::tr("Syncing resumes.")));
-    run.database().setSingleStepping(false);
+    run.database().internals().setSingleStepping(false);
     TRY(run.expect(Scenario::tr("The client detects the rollback and uploads the lost entry again."),
                    [&] { return run.session().viewState().service.reuploadedCount == 1; }));
     return QStringList{u"72.1"_s, u"72.4"_s};

@@ -2,6 +2,8 @@
 
 #include "app/desktop/application.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QDir>
 
 namespace daybook {
@@ -50,8 +52,8 @@ qint64 SecondDevice::unsyncedCount() const
 
 Result<void> SecondDevice::createApplication(const Database &database)
 {
-    m_application =
-        std::make_unique<Application>(ProfilePaths(m_paths.secondDevicePath(database.account().id)));
+    m_application = std::make_unique<Application>(
+        ProfilePaths(m_paths.secondDevicePath(database.internals().account().id)));
     connect(&m_application->database(), &Database::accountChanged, this, [this] {
         connect(m_application->session(), &AccountSession::viewStateChanged, this,
                 &SecondDevice::stateChanged);

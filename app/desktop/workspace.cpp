@@ -8,6 +8,8 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QFileInfo>
 
 namespace daybook {
@@ -69,7 +71,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
             &TrackerController::readTrackers);
     connect(&services.backups, &BackupScheduler::recordsRestored, this,
             [this, accounts = &services.accounts](const Account &owner) {
-                m_session.database().reloadRecords();
+                m_session.database().internals().reloadRecords();
                 if (!owner.isLocalOnly())
                     return;
                 accounts->updateLocalEntryCount();
@@ -81,7 +83,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
             &ConversionController::updateOffer);
     connect(&m_conversion, &ConversionController::converted, this,
             [this, accounts = &services.accounts](bool isComplete) {
-                m_session.database().reloadRecords();
+                m_session.database().internals().reloadRecords();
                 accounts->updateLocalEntryCount();
                 if (isComplete)
                     accounts->promptAboutLocalData();

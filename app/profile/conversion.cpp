@@ -5,6 +5,7 @@
 #include "models/conversion/version2records.h"
 
 #include <DaybookSync/AccountManager>
+#include <DaybookSync/FieldsJson>
 #include <DaybookSync/RecordReader>
 #include <DaybookSync/SnapshotFolder>
 

@@ -1,5 +1,7 @@
 #include "models/calendar/recurrence.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <bit>
 
 using namespace Qt::StringLiterals;

@@ -1,5 +1,6 @@
 #include "models/conversion/version2file.h"
 
+#include <DaybookSync/FieldsJson>
 #include <DaybookSync/SnapshotFolder>
 
 #include <QDir>

@@ -1,5 +1,7 @@
 #include "models/conversion/version2rules.h"
 
+#include <DaybookSync/FieldsJson>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;

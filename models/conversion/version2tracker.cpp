@@ -5,6 +5,8 @@
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QRegularExpression>
 
 #include <cmath>

@@ -3,6 +3,7 @@
 #include "models/entry/quantity.h"
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/FieldsJson>
 
 #include <cstring>
 

@@ -1,5 +1,7 @@
 #include "models/entry/fieldtext.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QCoreApplication>
 
 namespace daybook {

@@ -3,6 +3,7 @@
 #include "models/entry/entryscan.h"
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/FieldsJson>
 
 using namespace Qt::StringLiterals;
 

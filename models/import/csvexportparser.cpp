@@ -7,6 +7,8 @@
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
+#include <DaybookSync/FieldsJson>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {

@@ -11,6 +11,8 @@
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/objectreader.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QIODevice>
 #include <QRegularExpression>
 

@@ -3,6 +3,7 @@
 #include "models/entry/entry.h"
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/FieldsJson>
 
 #include <QCryptographicHash>
 #include <QFile>

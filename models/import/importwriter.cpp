@@ -5,6 +5,7 @@
 #include "models/tracker/trackerrecord.h"
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/FieldsJson>
 
 #include <algorithm>
 #include <utility>

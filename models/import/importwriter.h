@@ -4,6 +4,7 @@
 #include "models/tracker/checkedentry.h"
 
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/RecordChange>
 #include <DaybookSync/RecordDetails>
 
 #include <QHash>

@@ -213,13 +213,20 @@ Result<void> EntryStore::addEntries(const QList<CheckedEntry> &entries)
 Result<void> EntryStore::editEntry(const Entry &original, const CheckedEntry &edited,
                                    const std::optional<Tracker> &tracker)
 {
-    const RecordEdit edit{original.id, original.fields, versionOf(original.server), edited.fields()};
+    return editWithTracker(tracker, [&] {
+        return update({original.id, original.fields, versionOf(original.server), edited.fields()});
+    });
+}
+
+Result<void> EntryStore::editWithTracker(const std::optional<Tracker> &tracker,
+                                         const std::function<Result<void>()> &edit)
+{
     if (!tracker)
-        return update(edit);
+        return edit();
     return transaction([&]() -> Result<void> {
         TRY_ASSIGN(const auto changes, changesToSave(*tracker));
         TRY(apply(MutationKind::Edit, changes));
-        return update(edit);
+        return edit();
     });
 }
 

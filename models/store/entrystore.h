@@ -45,6 +45,9 @@ public:
     /// Saves \p tracker like addEntry().
     Result<void> editEntry(const Entry &original, const CheckedEntry &edited,
                            const std::optional<Tracker> &tracker = {});
+    /// Runs \p edit, which changes an entry, and saves \p tracker like addEntry() in the same transaction.
+    Result<void> editWithTracker(const std::optional<Tracker> &tracker,
+                                 const std::function<Result<void>()> &edit);
     /// Changes \p current to the earlier \p revision, which is not checked again.
     Result<void> restoreRevision(const Record &current, const Revision &revision);
     /// Works like RecordStore::undoDeletions(), and also restores the deleted trackers of the entries.

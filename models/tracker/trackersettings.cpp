@@ -6,6 +6,7 @@
 #include "sync/internal/textsearch.h"
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/FieldsJson>
 
 using namespace Qt::StringLiterals;
 

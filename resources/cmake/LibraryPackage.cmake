@@ -5,7 +5,7 @@
 set(package_version 2.0.0)
 
 # <DaybookSync/Name> forwards to the header: in the source folder during a build, and next to it when installed.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS publicheaders.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS publicheaders.txt internalheaders.txt)
 file(STRINGS publicheaders.txt lines REGEX "^[a-z]")
 foreach(line IN LISTS lines)
   separate_arguments(names UNIX_COMMAND ${line})
@@ -21,7 +21,13 @@ foreach(line IN LISTS lines)
     list(APPEND installed_headers ${CMAKE_CURRENT_BINARY_DIR}/forwarders/${name})
   endforeach()
 endforeach()
-target_include_directories(daybook_options INTERFACE ${CMAKE_CURRENT_BINARY_DIR}/include)
+file(STRINGS internalheaders.txt lines REGEX "^[a-z]")
+foreach(line IN LISTS lines)
+  separate_arguments(names UNIX_COMMAND ${line})
+  list(POP_FRONT names header)
+  file(CONFIGURE OUTPUT internal/DaybookSync/${names} CONTENT "#include \"${CMAKE_CURRENT_SOURCE_DIR}/${header}\"\n")
+endforeach()
+target_include_directories(daybook_options INTERFACE ${CMAKE_CURRENT_BINARY_DIR}/include ${CMAKE_CURRENT_BINARY_DIR}/internal)
 
 # daybook_add_module(<name> <internal library>...)
 function(daybook_add_module name)

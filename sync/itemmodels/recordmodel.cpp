@@ -167,7 +167,7 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     case RecordIdRole: return shown->id.toString();
     case SyncStateRole: return QString(isDraft ? "unsaved"_L1 : name(shown->sync.state));
     case SyncTextRole: return d->syncText(*shown);
-    case SyncErrorRole: return shown->sync.errorCode;
+    case SyncErrorRole: return shown->rejectionReason;
     case IsDeletedRole: return shown->deleted;
     case EditorRole: return {};
     case SyncStatusRole: {

@@ -28,7 +28,7 @@ public:
         RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
         SyncStateRole,               ///< `syncState`: the name() of the SyncState, such as `conflict`
         SyncTextRole,                ///< `syncText`: a short, translated label for the state
-        SyncErrorRole,               ///< `syncError`: SyncStatus::errorCode
+        SyncErrorRole,               ///< `syncError`: Record::rejectionReason
         IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
         SyncStatusRole,              ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
         EditorRole, ///< makes setData() submit a `RecordEditor *` for the cell; for delegates

@@ -4,7 +4,7 @@
 #include "sync/account/pendingcall.h"
 #include "sync/account/replyerror.h"
 #include "sync/account/tokenprovider.h"
-#include "sync/database.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/sessionmessages.h"
@@ -165,7 +165,7 @@ QFuture<AccountResult<QList<Credential>>> listCredentials(AccountManager &accoun
 } // namespace
 
 AccountManagement::AccountManagement(Database &database, QObject *parent)
-    : AccountManagement(database.accounts(), parent)
+    : AccountManagement(database.internals().accounts(), parent)
 {
 }
 

@@ -65,7 +65,8 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
                  const TransportRequest &request, Transport::Handler handler)
     : QObject(&network),
       m_handler(std::move(handler)),
-      m_reply(startNetworkReply(network, hook, request))
+      m_reply(startNetworkReply(network, hook, request)),
+      m_maxReplyBytes(request.maxReplyBytes)
 {
     m_reply->setParent(this);
     connect(m_reply, &QNetworkReply::sslErrors, this,
@@ -105,12 +106,12 @@ void HttpJob::cancel()
     finish({});
 }
 
-bool HttpJob::isOversized() const { return m_reply->bytesAvailable() > maximumReplyBytes; }
+bool HttpJob::isOversized() const { return m_reply->bytesAvailable() > m_maxReplyBytes; }
 
 void HttpJob::failOversized()
 {
     TransportReply oversized = replyWithHeaders();
-    oversized.errorText = u"the response exceeds 1 MiB"_s;
+    oversized.errorText = u"the response exceeds %1 MiB"_s.arg(m_maxReplyBytes / 1024 / 1024);
     finish(oversized);
 }
 

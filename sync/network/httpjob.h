@@ -43,6 +43,7 @@ private:
 
     Transport::Handler m_handler;
     QNetworkReply *m_reply; ///< a child of this object; null after the job has ended
+    qint64 m_maxReplyBytes;
     QTimer m_timeoutTimer;
     std::optional<ServerCertificate> m_untrustedCertificate;
     bool m_mayHaveBeenSent = false; ///< data was written to a socket at least once

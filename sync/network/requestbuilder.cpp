@@ -141,6 +141,7 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
         query.addQueryItem(u"skip"_s, skipped.toString());
     result.url.setQuery(query);
     result.acceptsCompression = true;
+    result.maxReplyBytes = maximumPageBytes;
     result.timeout = requestTimeout + longPollTimeout;
     result.purpose.kind = RequestPurpose::Kind::Pull;
     return result;

@@ -3,6 +3,9 @@
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/rules.h"
+#include "sync/network/errorreason.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/retryafter.h"
 #include "sync/record/merge.h"
@@ -19,6 +22,9 @@ namespace {
 
 using Kind = ClassifiedResponse::Kind;
 using Completion = TransportReply::Completion;
+/// The content of a response, or the reason why the response is invalid.
+template<typename T>
+using Validated = Result<T, RuleViolation>;
 
 constexpr qsizetype maxErrorDetailLength = 500;
 /// The interval between probes of a disabled account, unless the response has a Retry-After header.
@@ -86,15 +92,25 @@ ClassifiedResponse classifyIncomplete(const TransportReply &reply)
     return makeResponse(Kind::Unknown, AttemptResult::Unknown, reply, clientcode::noReply, reply.errorText);
 }
 
-ClassifiedResponse unexpectedResponse(const TransportReply &reply)
+ClassifiedResponse unexpectedResponse(const TransportReply &reply, const RuleViolation &violation)
 {
-    QString detail = u"HTTP %1, the response is not from a Daybook server"_s.arg(reply.status);
-    if (reply.status >= 300 && reply.status < 400)
-        detail = u"HTTP %1, redirects are not followed"_s.arg(reply.status);
-    else if (hasProtocolHeader(reply))
-        detail = u"HTTP %1, the response does not match the request"_s.arg(reply.status);
     return makeResponse(Kind::Unexpected, AttemptResult::Unexpected, reply, clientcode::unexpectedReply,
-                        detail);
+                        violation.toText(reply.status));
+}
+
+/// Explains why the complete \p reply is not an error from a Daybook server. \p collection is the collection
+/// of the request, if there is one.
+RuleViolation errorViolation(const TransportReply &reply, const Collection &collection)
+{
+    const QLatin1StringView violated = hasProtocolHeader(reply) ? rule::errorFormat : rule::protocolHeader;
+    if (reply.status >= 300 && reply.status < 400)
+        return {violated, u"redirects are not followed"_s};
+    if (!hasProtocolHeader(reply))
+        return {violated, u"the header Daybook-Protocol is missing, so the response may be from a proxy"_s};
+    QString error = u"the response does not match the request"_s;
+    if (reply.status >= 400)
+        decodeProblem(reply.body, reply.status, collection, &error);
+    return {violated, error};
 }
 
 /// Treats the server as unreachable regardless of its response, so that the session and the queue stay.
@@ -107,9 +123,11 @@ ClassifiedResponse incompatibleServerResponse(const TransportReply &reply)
                                        clientcode::incompatibleServer, detail));
 }
 
-QString formatProblemDetail(const QString &detail, const QList<ValidationError> &members)
+QString formatProblemDetail(const TransportReply &reply, const QString &detail,
+                            const QList<ValidationError> &members)
 {
-    QStringList parts{detail};
+    QStringList parts{detail.isEmpty() ? errorReason(reply.body) : detail};
+    parts.removeAll(QString());
     for (const ValidationError &member : members)
         parts.append(member.pointer + u": "_s + member.detail);
     return parts.join(u"; "_s);
@@ -138,25 +156,33 @@ ClassifiedResponse classifyErrorCode(const TransportReply &reply, const QString 
 
 /// Classifies a complete error response. \p problem is its decoded body if the error code is known.
 /// \returns no value if the response is not an error from a Daybook server.
-std::optional<ClassifiedResponse> classifyServerError(const TransportReply &reply,
-                                                      const std::optional<Problem> &problem)
+std::optional<ClassifiedResponse>
+classifyServerError(const TransportReply &reply, const std::optional<Problem> &problem, bool isRecordRequest)
 {
     if (problem) {
         const ProblemInfo &codeInfo = problemInfo(problem->code);
-        return classifyErrorCode(reply, codeInfo.name, formatProblemDetail(problem->detail, problem->errors),
+        return classifyErrorCode(reply, codeInfo.name,
+                                 formatProblemDetail(reply, problem->detail, problem->errors),
                                  codeInfo.retryable);
     }
     if (!hasProtocolHeader(reply))
         return std::nullopt;
-    const auto unknown = decodeUnknownProblem(reply.body, reply.status);
-    if (!unknown)
-        return std::nullopt;
-    return classifyErrorCode(reply, unknown->code, formatProblemDetail(unknown->detail, unknown->errors),
-                             unknown->retryable);
+    if (const auto unknown = decodeUnknownProblem(reply.body, reply.status))
+        return classifyErrorCode(reply, unknown->code, formatProblemDetail(reply, {}, unknown->errors),
+                                 unknown->retryable);
+    // These statuses need no code, because they imply nothing about the state of a record.
+    if (reply.status == 401)
+        return classifyErrorCode(reply, problemInfo(ProblemCode::Unauthenticated).name,
+                                 errorReason(reply.body), false);
+    if (isRecordRequest && (reply.status == 400 || reply.status == 422))
+        return classifyErrorCode(reply, problemInfo(ProblemCode::ValidationFailed).name,
+                                 errorReason(reply.body), false);
+    return std::nullopt;
 }
 
+/// Classifies a \p reply that is not a success. \p collection has a name only for a record request.
 ClassifiedResponse classifyError(const TransportReply &reply, const std::optional<Problem> &problem,
-                                 Instant now)
+                                 Instant now, const Collection &collection = {})
 {
     if (reply.completion != Completion::Complete)
         return classifyIncomplete(reply);
@@ -169,11 +195,13 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
         return incompatibleServerResponse(reply);
 
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
-    const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
+    const auto rejection = classifyServerError(reply, problem, !collection.name.isEmpty());
+    const ClassifiedResponse response =
+        rejection ? *rejection : unexpectedResponse(reply, errorViolation(reply, collection));
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
     const bool isDisabled = problem && problem->code == ProblemCode::AccountDisabled;
     if (inProgress || isDisabled || isThrottlingStatus(reply.status) || (rejection && delay)) {
-        ClassifiedResponse deferred = rejection ? *rejection : unexpectedResponse(reply);
+        ClassifiedResponse deferred = response;
         deferred.kind = inProgress ? Kind::InProgress : Kind::Throttled;
         deferred.outcome.result = AttemptResult::Deferred;
         deferred.outcome.countsTowardBackoff = !isDisabled;
@@ -183,57 +211,72 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
             deferred.retryAfter = disabledAccountRetryDelay;
         return deferred;
     }
-    return rejection ? *rejection : unexpectedResponse(reply);
+    return response;
 }
 
-/// Returns the ETag without the weakness prefix (RFC 9110, section 8.8.3), which a proxy may add.
-QByteArray entityTag(const TransportReply &reply)
+/// Returns the version in the ETag. Ignores the weakness prefix (RFC 9110, section 8.8.3), which a proxy may
+/// add.
+Validated<qint64> versionInEntityTag(const TransportReply &reply)
 {
-    const QByteArray tag = reply.header("ETag").value_or(QByteArray());
-    return tag.startsWith("W/") ? tag.mid(2) : tag;
+    const std::optional<QByteArray> value = reply.header("ETag");
+    if (!value)
+        return RuleViolation{rule::versions, u"the ETag is missing"_s};
+    const QByteArray tag = value->startsWith("W/") ? value->mid(2) : *value;
+    const qint64 version = tag.size() > 2 ? tag.mid(1, tag.size() - 2).toLongLong() : 0;
+    if (tag != versionTag(version))
+        return RuleViolation{rule::versions, u"the ETag is not a version in double quotes"_s};
+    return version;
 }
 
-/// Returns true if executing \p operation can result in \p status and \p version.
-bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
+/// Returns a violation unless executing \p operation can result in \p status.
+std::optional<RuleViolation> checkSuccessStatus(const Operation &operation, int status)
+{
+    const auto violation = [](const QString &reason) { return RuleViolation{rule::recordResponse, reason}; };
+    if (operation.type == OperationType::Create && status != 200 && status != 201)
+        return violation(u"a create requires the status 200 or 201"_s);
+    if (operation.type == OperationType::Update && status != 200)
+        return violation(u"an update requires the status 200"_s);
+    if (operation.type == OperationType::Delete && status != 204)
+        return violation(u"a deletion requires the status 204"_s);
+    return std::nullopt;
+}
+
+/// Returns a violation unless executing \p operation can result in \p status and \p version.
+std::optional<RuleViolation> checkSuccess(const Operation &operation, int status, qint64 version)
 {
     // Any later version is valid, because a restored server skips versions.
-    if (version <= operation.baseVersion.value_or(0))
-        return false;
-    if (operation.type == OperationType::Delete)
-        return status == 204;
-    return status == 200 || (status == 201 && operation.type == OperationType::Create);
+    if (const qint64 base = operation.baseVersion.value_or(0); version <= base)
+        return RuleViolation{rule::versions,
+                             u"the version %1 is not greater than %2"_s.arg(version).arg(base)};
+    return checkSuccessStatus(operation, status);
 }
 
-std::optional<ServerState> recordState(const Operation &operation, const TransportReply &reply)
+/// Returns the fields that the server has stored for the create or update \p operation as \p version.
+Validated<Fields> acknowledgedFields(const Operation &operation, const TransportReply &reply, qint64 version)
 {
     const Collection &collection = operation.collection;
-    const std::optional<RecordResource> record = decodeRecord(collection, reply.body);
-    if (!record || !operation.fields || record->id != operation.recordId ||
-        entityTag(reply) != versionTag(record->version))
-        return std::nullopt;
-    ServerState state{record->version, *operation.fields, false};
-    if (record->fields == state.fields)
-        return state;
-    // UTC offsets may differ, because the server ignores them when a create finds an existing record.
-    const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
+    QString error;
+    const std::optional<RecordResource> record = decodeRecord(collection, reply.body, &error);
+    if (!record)
+        return RuleViolation{rule::recordResponse, error};
+    if (record->id != operation.recordId)
+        return RuleViolation{rule::recordResponse, u"the record has another id"_s};
+    if (record->version != version)
+        return RuleViolation{rule::versions, u"the ETag differs from the version in the body"_s};
+    const Fields sent = operation.fields.value_or(Fields());
+    if (record->fields == sent || differingFields(record->fields, sent).isEmpty())
+        return record->fields;
     // The server erases the fields in the stored responses of a deleted record.
-    const bool isErased = isReplayed(reply) && record->fields.isEmpty();
-    if (!isSameContent && !isErased)
-        return std::nullopt;
-    if (!isReplayed(reply))
-        state.fields = record->fields;
-    return state;
-}
-
-/// A 204 response has no body, so the ETag and Idempotent-Replayed headers must validate it.
-std::optional<ServerState> deletedState(const TransportReply &reply)
-{
-    const QByteArray tag = entityTag(reply);
-    const qint64 version = tag.size() > 2 ? tag.mid(1, tag.size() - 2).toLongLong() : 0;
-    const bool hasReplayHeader = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
-    if (!hasReplayHeader || tag != versionTag(version))
-        return std::nullopt;
-    return ServerState{version, {}, true};
+    if (record->fields.isEmpty() && isReplayed(reply))
+        return sent;
+    if (record->fields.isEmpty())
+        return RuleViolation{rule::recordResponse, u"the record has no fields"_s};
+    const UntranslatedErrors untranslated; // The reason is stored.
+    if (const auto checked = collection.check(record->fields); !checked)
+        return RuleViolation{rule::recordResponse, checked.error().detail};
+    if (const auto limited = checkFieldLimits(collection, record->fields); !limited)
+        return RuleViolation{rule::recordResponse, limited.error().detail};
+    return record->fields;
 }
 
 /// Returns the server state that \p operation produced as \p version.
@@ -242,14 +285,18 @@ ServerState stateAfterOperation(const Operation &operation, qint64 version)
     return {version, operation.fields.value_or(Fields()), operation.type == OperationType::Delete};
 }
 
-/// Returns the server state in a success response, or no value if the response does not match \p operation.
-std::optional<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
+/// Returns the server state in the success response \p reply to \p operation.
+Validated<ServerState> acknowledgedState(const Operation &operation, const TransportReply &reply)
 {
-    const auto state =
-        operation.type == OperationType::Delete ? deletedState(reply) : recordState(operation, reply);
-    if (!state || !isPossibleSuccess(operation, reply.status, state->version))
-        return std::nullopt;
-    return state;
+    if (const auto violation = checkSuccessStatus(operation, reply.status))
+        return *violation;
+    TRY_ASSIGN(const qint64 version, versionInEntityTag(reply));
+    if (const auto violation = checkSuccess(operation, reply.status, version))
+        return *violation;
+    if (operation.type == OperationType::Delete)
+        return ServerState{version, {}, true};
+    TRY_ASSIGN(const Fields fields, acknowledgedFields(operation, reply, version));
+    return ServerState{version, fields, false};
 }
 
 ServerState toServerState(const CurrentRecord &current)
@@ -266,21 +313,24 @@ ServerState tombstone(const Operation &operation, const Problem &problem)
     return {operation.baseVersion.value_or(0) + 1, {}, true};
 }
 
-/// Returns true if \p problem can be the server's response to \p operation. Versions are not compared,
-/// because a restored server can report any version.
-bool isPossibleRejection(const Operation &operation, const Problem &problem)
+/// Returns a violation unless \p problem can be the server's response to \p operation. Versions are not
+/// compared, because a restored server can report any version.
+std::optional<RuleViolation> checkRejection(const Operation &operation, const Problem &problem)
 {
+    const bool isCreate = operation.type == OperationType::Create;
+    const QLatin1StringView violated = isCreate ? rule::existingId : rule::staleVersion;
     // Tombstones have no id.
     const bool isLive = problem.current && !problem.current->deleted;
     if (isLive && problem.current->id != operation.recordId)
-        return false;
-    switch (problem.code) {
-    case ProblemCode::EntryNotFound:
-    case ProblemCode::EntryDeleted: return !isLive;
-    case ProblemCode::VersionConflict: return operation.type != OperationType::Create;
-    case ProblemCode::ClientEntryIdTaken: return operation.type == OperationType::Create;
-    default: return true;
-    }
+        return RuleViolation{violated, u"/current has another id"_s};
+    if (isLive && (problem.code == ProblemCode::EntryNotFound || problem.code == ProblemCode::EntryDeleted))
+        return RuleViolation{rule::errorFormat,
+                             u"/current contradicts the code, because it is not deleted"_s};
+    if (isCreate && problem.code == ProblemCode::VersionConflict)
+        return RuleViolation{violated, u"a create conflicts with 409 CLIENT_ENTRY_ID_TAKEN"_s};
+    if (!isCreate && problem.code == ProblemCode::ClientEntryIdTaken)
+        return RuleViolation{violated, u"an update or a deletion conflicts with 412 VERSION_CONFLICT"_s};
+    return std::nullopt;
 }
 
 ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerState> serverState)
@@ -313,8 +363,11 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
     case ProblemCode::VersionConflict:
     case ProblemCode::ClientEntryIdTaken:
         // Merging and resolving both require the current server state.
-        if (!problem.current)
-            return unexpectedResponse(reply);
+        if (!problem.current) {
+            const bool isCreate = operation.type == OperationType::Create;
+            return unexpectedResponse(
+                reply, {isCreate ? rule::existingId : rule::staleVersion, u"/current is required"_s});
+        }
         return asConflict(rejected, toServerState(*problem.current));
     default: return rejected;
     }
@@ -339,9 +392,11 @@ ClassifiedResponse classifyResult(const Operation &operation, const BatchResult 
     if (!result->confirmation)
         return classifyResponse(operation, toTransportReply(*result, batchReply), now);
     const auto &[version, changeNumber, fingerprint] = *result->confirmation;
-    if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes) ||
-        !isPossibleSuccess(operation, result->status, version))
-        return unexpectedResponse(toTransportReply(*result, batchReply));
+    if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes))
+        return unexpectedResponse(toTransportReply(*result, batchReply),
+                                  {rule::recordResponse, u"the fingerprint differs from the request"_s});
+    if (const auto violation = checkSuccess(operation, result->status, version))
+        return unexpectedResponse(toTransportReply(*result, batchReply), *violation);
     ClassifiedResponse response =
         acknowledgedResponse(Kind::Acknowledged, {Completion::Complete, result->status, {}, {}, {}},
                              ServerState{version, *operation.fields, false});
@@ -358,14 +413,65 @@ ClassifiedResponse asBatchRejected(ClassifiedResponse response)
     return withoutBackoff(response);
 }
 
+/// Returns the page in the success response \p reply to a request with \p cursor.
+Validated<ChangePage> readFeedPage(const Schema &schema, const TransportReply &reply, const QString &cursor)
+{
+    if (reply.status != 200)
+        return RuleViolation{rule::feedPage, u"a page requires the status 200"_s};
+    QString error;
+    std::optional<ChangePage> page = decodeChangePage(schema, reply.body, &error);
+    if (!page)
+        return RuleViolation{rule::feedPage, error};
+    if (page->nextCursor.isEmpty())
+        return RuleViolation{rule::feedPage, u"/nextCursor is empty"_s};
+    if (page->hasMore && page->changes.empty())
+        return RuleViolation{rule::feedPage, u"the page is empty although /hasMore is true"_s};
+    if (page->hasMore && page->nextCursor == cursor)
+        return RuleViolation{rule::feedOrder, u"/nextCursor does not advance although /hasMore is true"_s};
+    return std::move(*page);
+}
+
+/// Classifies the success response \p reply to a request for the receipt of \p operation.
+ClassifiedResponse classifyReceiptBody(const Operation &operation, const TransportReply &reply)
+{
+    QString error;
+    const std::optional<Receipt> receipt = decodeReceipt(reply.body, &error);
+    if (!receipt)
+        return unexpectedResponse(reply, {rule::cancellation, error});
+    if ((!receipt->recordId.isNull() && receipt->recordId != operation.recordId) ||
+        receipt->operationType.value_or(operation.type) != operation.type)
+        return unexpectedResponse(reply, {rule::cancellation, u"the receipt describes another operation"_s});
+    if (receipt->status >= 400)
+        return makeResponse(Kind::Rejected, AttemptResult::NotExecuted, reply, {}, {});
+    if (const auto violation = checkSuccess(operation, receipt->status, receipt->version))
+        return unexpectedResponse(reply, {rule::cancellation, u"in the receipt, "_s + violation->reason});
+    ClassifiedResponse success =
+        acknowledgedResponse(Kind::Acknowledged, reply, stateAfterOperation(operation, receipt->version));
+    success.outcome.receiptStatus = receipt->status;
+    return success;
+}
+
+bool isMissingRouteStatus(int status) { return status == 404 || status == 405 || status == 501; }
+
 } // namespace
 
-std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply,
+                                          const QString &cursor)
 {
-    auto page = isServerOk(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
-    const bool makesNoProgress =
-        page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
-    return makesNoProgress ? std::nullopt : std::move(page);
+    if (!isServerSuccess(reply))
+        return std::nullopt;
+    Validated<ChangePage> page = readFeedPage(schema, reply, cursor);
+    return page ? std::optional(*std::move(page)) : std::nullopt;
+}
+
+ClassifiedResponse classifyFeedFailure(const Schema &schema, const TransportReply &reply,
+                                       const QString &cursor, Instant now)
+{
+    if (isServerSuccess(reply)) {
+        if (const Validated<ChangePage> page = readFeedPage(schema, reply, cursor); !page)
+            return unexpectedResponse(reply, page.error());
+    }
+    return classifyFailure(reply, now);
 }
 
 bool hasProtocolHeader(const TransportReply &reply)
@@ -412,19 +518,33 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
     if (operation.cancelRequested)
         return classifyReceipt(operation, reply, now);
     if (isServerSuccess(reply)) {
-        if (const std::optional<ServerState> serverState = acknowledgedState(operation, reply))
-            return acknowledgedResponse(Kind::Acknowledged, reply, serverState);
+        const Validated<ServerState> state = acknowledgedState(operation, reply);
+        return state ? acknowledgedResponse(Kind::Acknowledged, reply, *state)
+                     : unexpectedResponse(reply, state.error());
     }
     const std::optional<Problem> problem = decodeServerProblem(reply, operation.collection);
-    if (problem && !isPossibleRejection(operation, *problem))
-        return unexpectedResponse(reply);
+    if (const auto violation = problem ? checkRejection(operation, *problem) : std::nullopt)
+        return unexpectedResponse(reply, *violation);
     if (problem && problem->code == ProblemCode::QuotaExceeded)
         return withoutBackoff(makeResponse(Kind::OverQuota, AttemptResult::Deferred, reply,
                                            problemInfo(problem->code).name, problem->detail));
-    const ClassifiedResponse result = classifyError(reply, problem, now);
+    const ClassifiedResponse result = classifyError(reply, problem, now, operation.collection);
     if (problem && result.kind == Kind::Rejected)
         return classifyRecordRejection(operation, reply, *problem, result);
     return result;
+}
+
+bool isBatchRouteMissing(const TransportReply &reply)
+{
+    if (reply.completion != Completion::Complete)
+        return false;
+    // A server may validate a request before it looks up the route. Two codes are exceptions, because they
+    // reject the content of a batch, so that a smaller batch can succeed.
+    const std::optional<Problem> problem = decodeServerProblem(reply);
+    if (problem &&
+        (problem->code == ProblemCode::MalformedJson || problem->code == ProblemCode::ValidationFailed))
+        return false;
+    return isMissingRouteStatus(reply.status) || reply.status == 400 || reply.status == 422;
 }
 
 QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now)
@@ -432,7 +552,8 @@ QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const Transp
     const auto results = isServerOk(reply) ? decodeBatchResults(reply.body) : std::nullopt;
     if (!results) {
         ClassifiedResponse failure = classifyFailure(reply, now);
-        if (failure.kind == Kind::Rejected)
+        const bool isUnexplained = failure.kind == Kind::Unexpected || failure.kind == Kind::ServerError;
+        if (failure.kind == Kind::Rejected || (isUnexplained && isBatchRouteMissing(reply)))
             failure = asBatchRejected(failure);
         return QList<ClassifiedResponse>(leases.size(), failure);
     }
@@ -458,22 +579,18 @@ QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const Transp
 
 ClassifiedResponse classifyReceipt(const Operation &operation, const TransportReply &reply, Instant now)
 {
-    const std::optional<Receipt> receipt = isServerSuccess(reply) ? decodeReceipt(reply.body) : std::nullopt;
-    if (receipt && receipt->recordId == operation.recordId && receipt->operationType == operation.type) {
-        if (isPossibleSuccess(operation, receipt->status, receipt->version)) {
-            ClassifiedResponse success = acknowledgedResponse(
-                Kind::Acknowledged, reply, stateAfterOperation(operation, receipt->version));
-            success.outcome.receiptStatus = receipt->status;
-            return success;
-        }
-        if (receipt->status >= 400)
-            return makeResponse(Kind::Rejected, AttemptResult::NotExecuted, reply, {}, {});
-    }
+    if (isServerSuccess(reply))
+        return classifyReceiptBody(operation, reply);
     const std::optional<Problem> problem = decodeServerProblem(reply);
     ClassifiedResponse result = classifyError(reply, problem, now);
+    const bool isUnknown = problem && problem->code == ProblemCode::OperationUnknown;
+    if (!isUnknown && hasProtocolHeader(reply) && isMissingRouteStatus(reply.status)) {
+        const QString reason = u"/v1/receipts must respond with a receipt or with 404 OPERATION_UNKNOWN"_s;
+        result.outcome.errorDetail = RuleViolation{rule::cancellation, reason}.toText(reply.status);
+    }
     if (result.kind != Kind::Rejected)
         return result;
-    if (problem && problem->code == ProblemCode::OperationUnknown)
+    if (isUnknown)
         result.outcome.result = AttemptResult::NotExecuted;
     else // A rejected receipt request does not reveal the operation's outcome.
         result.kind = Kind::ServerError;

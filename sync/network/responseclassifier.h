@@ -20,7 +20,7 @@ struct ClassifiedResponse
         Rejected,         ///< rejected permanently; the user must act
         DependencyFailed, ///< not executed because an earlier operation failed; retry without backoff
         HistoryDiverged,  ///< not executed because the server was rolled back; retry after the repair
-        BatchRejected,    ///< the response applies to the whole batch; retry in a smaller batch
+        BatchRejected,    ///< the response applies to the whole batch; retry in a smaller batch or singly
         InProgress,       ///< an earlier attempt is still running; retry after retryAfter
         Throttled,        ///< pause the account for retryAfter or the probe backoff
         ServerError,      ///< retry after the operation's backoff
@@ -46,14 +46,18 @@ struct ClassifiedResponse
 /// Classifies the \p reply to operationRequest().
 ///
 /// A success or rejection counts only if it is a complete response from a Daybook server that matches
-/// \p operation. If the operation was canceled, the reply is classified as a receipt.
+/// \p operation. The fields in a success may differ from the sent fields if the descriptor accepts them. If
+/// the operation was canceled, the reply is classified as a receipt.
 ClassifiedResponse classifyResponse(const Operation &operation, const TransportReply &reply, Instant now);
 
 /// Classifies the \p reply to batchRequest() and returns one result per lease.
 ///
 /// Each result is classified like the response to a single request. A missing result is Unknown. If the
-/// server rejects the batch as a whole, every result is BatchRejected.
+/// server rejects the batch as a whole or lacks the route, every result is BatchRejected.
 QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now);
+
+/// Returns true if the \p reply to batchRequest() suggests that the server does not support batches.
+bool isBatchRouteMissing(const TransportReply &reply);
 
 /// Classifies the \p reply to receiptRequest().
 /// \returns Acknowledged with the state that \p operation produced, regardless of later changes; Rejected if
@@ -69,9 +73,13 @@ Checkpoint responseCheckpoint(const TransportReply &reply);
 /// it names none.
 QList<Checkpoint> lostCheckpoints(const HistoryPosition &sent, const TransportReply &reply);
 
-/// Returns the page in the \p reply to changesRequest(), or no value if the request failed or the page does
-/// not advance the cursor.
-std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply);
+/// Returns the page in the \p reply to changesRequest() with \p cursor, or no value if the request failed or
+/// the page does not advance the cursor.
+std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply,
+                                          const QString &cursor = {});
+/// Classifies a \p reply for which parseChangePage() has returned no value.
+ClassifiedResponse classifyFeedFailure(const Schema &schema, const TransportReply &reply,
+                                       const QString &cursor, Instant now);
 
 /// Returns true if \p reply has the Daybook-Protocol header of this major version. The header distinguishes
 /// it from a proxy's response.

@@ -1,6 +1,7 @@
 #include "sync/network/transport.h"
 
 #include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/rules.h"
 
 #include <algorithm>
 
@@ -48,7 +49,8 @@ std::unique_ptr<TransportCall> Transport::sendForAccount(const TransportRequest 
             return handler(reply);
         TransportReply discarded;
         discarded.status = reply.status;
-        discarded.errorText = u"The response belongs to another account. Turn off caching in the proxy."_s;
+        const QString reason = u"the response belongs to another account; turn off caching in the proxy"_s;
+        discarded.errorText = RuleViolation{rule::accountIsolation, reason}.toText(reply.status);
         handler(discarded);
     });
 }

@@ -19,7 +19,7 @@ namespace daybook {
 
 /// The default timeout for a request, from connecting until the last byte of the response.
 inline constexpr Milliseconds requestTimeout = std::chrono::seconds(30);
-/// The maximum size of a response body. A larger response is aborted and reported as NoReply.
+/// The default limit for the size of a response body. A larger response is aborted and reported as NoReply.
 inline constexpr qint64 maximumReplyBytes = 1024 * 1024;
 
 /// An HTTP request. The URL is absolute, and the caller sets all headers, including any Authorization header.
@@ -33,6 +33,7 @@ struct TransportRequest
     RequestPurpose purpose{};
     /// Allows a compressed response. Leave it false if the ETag matters, because a proxy may then change it.
     bool acceptsCompression = false;
+    qint64 maxReplyBytes = maximumReplyBytes;
 
     /// Returns the value of the first header called \p name, ignoring case, or a null array if there is none.
     QByteArray header(const char *name) const;

@@ -33,7 +33,8 @@ struct DAYBOOKSYNC_EXPORT Record
     /// The fields in which the user must choose a side while the state is SyncState::Conflict. The list is
     /// empty if one side deleted the record.
     QStringList conflictingFields = {};
-    AccountId account = {}; ///< the account from which the record was read
+    QString rejectionReason = {}; ///< the explanation, often the server's, in SyncState::NeedsAttention
+    AccountId account = {};       ///< the account from which the record was read
 
     /// Returns the field \p name as Field::toVariant() converts it, or a null QVariant if it is absent.
     QVariant value(const QString &name) const;
@@ -41,7 +42,7 @@ struct DAYBOOKSYNC_EXPORT Record
     /// Returns the last known values on the server, or an empty map if the server does not have the record.
     QVariantMap serverValues() const;
 
-    bool operator==(const Record &other) const; ///< ignores `account`, so that a copy equals its source
+    bool operator==(const Record &other) const; ///< ignores `rejectionReason` and `account`
 };
 
 DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Record &record);

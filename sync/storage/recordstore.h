@@ -6,6 +6,7 @@
 #include <DaybookSync/Progress>
 #include <DaybookSync/QueueMetrics>
 #include <DaybookSync/Record>
+#include <DaybookSync/RecordChange>
 #include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordCounts>
 #include <DaybookSync/RecordDetails>

@@ -3,7 +3,7 @@
 #include "sync/internal/texts/attempttext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/widgets/syncbadgedelegate.h"
+#include "sync/widgets/syncbadge.h"
 
 #include <QGuiApplication>
 #include <QPalette>

@@ -5,6 +5,7 @@
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/itemmodels/recordmodel.h"
 #include "sync/record/operation.h"
+#include "sync/widgets/syncbadge.h"
 
 #include <QAbstractItemView>
 #include <QCoreApplication>
@@ -165,6 +166,8 @@ bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (text.isEmpty()) {
         if (const std::optional<Badge> shown = badge(index))
             text = badgeToolTip(shown->status, systemClock().now());
+        if (index.data(RecordModel::SyncStatusRole).canConvert<SyncStatus>())
+            text = (text + u'\n' + index.data(RecordModel::SyncErrorRole).toString()).trimmed();
     }
     if (!text.isEmpty())
         text = u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());

@@ -1,6 +1,6 @@
 #include "sync/widgets/syncinspector.h"
 
-#include "sync/database.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/refreshscheduler.h"
@@ -230,28 +230,31 @@ void SyncInspector::Private::connectDatabase()
     connect(database, &Database::recordsChanged, &scheduler, &RefreshScheduler::schedule);
     connect(database, &Database::reloaded, &scheduler, &RefreshScheduler::schedule);
     connect(database, &Database::statusChanged, &scheduler, &RefreshScheduler::schedule);
-    connect(database, &Database::faultHit, &scheduler, &RefreshScheduler::schedule);
-    connect(database, &Database::trafficChanged, &scheduler, &RefreshScheduler::schedule);
+    connect(&database->internals(), &DatabaseInternals::faultHit, &scheduler, &RefreshScheduler::schedule);
+    connect(&database->internals(), &DatabaseInternals::trafficChanged, &scheduler,
+            &RefreshScheduler::schedule);
     connect(database, &Database::accountAboutToChange, &scheduler, [this] { reset(); });
     connect(database, &Database::accountChanged, &scheduler, [this] { updateControls(); });
-    connect(database, &Database::inspectionChanged, &scheduler, [this] { updateControls(); });
+    connect(&database->internals(), &DatabaseInternals::inspectionChanged, &scheduler,
+            [this] { updateControls(); });
     connect(database, &QObject::destroyed, &scheduler, [this] {
         reset();
         updateControls();
     });
 
     // With the database as their context, these connections end when it is destroyed.
-    connect(pauseAction, &QAction::triggered, database, &Database::setSingleStepping);
-    connect(stepAction, &QAction::triggered, database, &Database::step);
+    connect(pauseAction, &QAction::triggered, &database->internals(), &DatabaseInternals::setSingleStepping);
+    connect(stepAction, &QAction::triggered, &database->internals(), &DatabaseInternals::step);
     connect(queue, &QueueView::retryRequested, database,
             [this](const RecordId &id) { reportIfFailed(Task::ChangeRecord, database->retry(id)); });
     connect(queue, &QueueView::discardRequested, database,
             [this](const RecordId &id) { confirmDiscard(id); });
-    connect(traffic, &TrafficView::clearRequested, database, &Database::clearTraffic);
+    connect(traffic, &TrafficView::clearRequested, &database->internals(), &DatabaseInternals::clearTraffic);
     connect(traffic, &TrafficView::exportRequested, database,
             [this](const QString &path, HarContent content) { exportTraffic(path, content); });
     connect(faults, &FaultsView::addRequested, database, [this](const Fault &fault) {
-        database->setFaults(QList{fault} + database->faults()); // The first fault has priority.
+        database->internals().setFaults(QList{fault} +
+                                        database->internals().faults()); // The first fault has priority.
     });
     connect(faults, &FaultsView::removeRequested, database,
             [this](const Fault &fault) { removeFault(fault); });
@@ -260,10 +263,10 @@ void SyncInspector::Private::connectDatabase()
 void SyncInspector::Private::updateControls()
 {
     using enum ServiceStatus::Connection;
-    const bool hasServer = database && !database->account().isLocalOnly();
-    const bool isPaused = hasServer && database->isSingleStepping();
-    const auto connection = hasServer ? database->status().connection : Unknown;
-    faults->setFaults(hasServer ? database->faults() : QList<Fault>());
+    const bool hasServer = database && !database->internals().account().isLocalOnly();
+    const bool isPaused = hasServer && database->internals().isSingleStepping();
+    const auto connection = hasServer ? database->internals().status().connection : Unknown;
+    faults->setFaults(hasServer ? database->internals().faults() : QList<Fault>());
     faults->setEnabled(hasServer);
     faults->setToolTip(hasServer ? QString() : tr("Sign in to simulate network faults."));
     pauseAction->setEnabled(hasServer);
@@ -276,7 +279,7 @@ void SyncInspector::Private::load()
     if (!database || !database->isOpen() || !q.isVisible())
         return;
     updateControls();
-    traffic->setExchanges(database->traffic());
+    traffic->setExchanges(database->internals().traffic());
     scheduler.run([handle = database->handle(),
                    request = queue->request()](const Progress &) { return readQueuePage(handle, request); },
                   [this](const Result<QueuePage> &page) {
@@ -315,15 +318,15 @@ void SyncInspector::Private::confirmDiscard(const RecordId &id)
                         tr("Discard all unsynced changes of this record?"), QMessageBox::Cancel, &q);
     discardPrompt->setAttribute(Qt::WA_DeleteOnClose);
     discardPrompt->setDefaultButton(QMessageBox::Cancel);
-    connect(discardPrompt->addButton(tr("&Discard"), QMessageBox::AcceptRole), &QPushButton::clicked,
-            database,
-            [this, id] { reportIfFailed(Task::ChangeRecord, database->store().discardChange(id)); });
+    connect(
+        discardPrompt->addButton(tr("&Discard"), QMessageBox::AcceptRole), &QPushButton::clicked, database,
+        [this, id] { reportIfFailed(Task::ChangeRecord, database->internals().store().discardChange(id)); });
     discardPrompt->open();
 }
 
 void SyncInspector::Private::removeFault(const Fault &removed)
 {
-    QList<Fault> active = database->faults();
+    QList<Fault> active = database->internals().faults();
     const auto match = std::ranges::find_if(active, [&removed](Fault fault) {
         if (fault.remainingHits > 0 && fault.remainingHits < removed.remainingHits)
             fault.remainingHits = removed.remainingHits;
@@ -331,12 +334,12 @@ void SyncInspector::Private::removeFault(const Fault &removed)
     });
     if (match != active.end())
         active.removeAt(match - active.begin());
-    database->setFaults(active);
+    database->internals().setFaults(active);
 }
 
 void SyncInspector::Private::exportTraffic(const QString &path, HarContent content)
 {
-    exports.run([path, content, exchanges = database->traffic()](
+    exports.run([path, content, exchanges = database->internals().traffic()](
                     const Progress &) { return writeTrafficFile(path, toHar(exchanges, content)); },
                 [this, path](const Result<void> &written, bool) {
                     const QString text =

@@ -22,9 +22,10 @@ QList<RemoteRecord> toRemoteRecords(const ChangePage &page)
 {
     QList<RemoteRecord> records;
     records.reserve(static_cast<qsizetype>(page.changes.size()));
-    for (const auto &[collection, record, deleted, error, changeNumber] : page.changes)
-        records.append(
-            {collection, record.id, {record.version, record.fields, deleted}, error, changeNumber});
+    for (const RemoteChange &change : page.changes) {
+        const ServerState state{change.record.version, change.record.fields, change.deleted};
+        records.append({change.collection, change.record.id, state, change.error, change.changeNumber});
+    }
     return records;
 }
 
@@ -123,16 +124,22 @@ Result<ChangedRecords> Puller::processReply(const Request &request, const Transp
 {
     const PullPosition &position = request.position;
     const Milliseconds elapsed = m_clock.steady() - request.startedAt;
-    const std::optional<ChangePage> page = parseChangePage(m_store.schema(), reply);
+    const std::optional<ChangePage> page = parseChangePage(m_store.schema(), reply, position.cursor);
     if (!page) {
         m_isConnectionFast = false;
         if (reply.mayHaveTimedOut() && !request.isLongPoll)
             m_pageSize.recordFailure(m_pageSize.value());
-        response = classifyFailure(reply, m_clock.now());
+        response = classifyFeedFailure(m_store.schema(), reply, position.cursor, m_clock.now());
         const bool isRejected = response.kind == Kind::Rejected || response.kind == Kind::HistoryDiverged;
         return isRejected ? handleRejection(position, reply, response) : ChangedRecords();
     }
     response.kind = Kind::Acknowledged;
+    // The other changes of the page are applied, so a malformed change is only reported.
+    if (const auto malformed = std::ranges::find_if(page->changes, &RemoteChange::isMalformed);
+        malformed != page->changes.end()) {
+        response.outcome.errorCode = clientcode::unexpectedReply;
+        response.outcome.errorDetail = malformed->error;
+    }
     const QList<RemoteRecord> records = toRemoteRecords(*page);
     if (!request.isLongPoll)
         m_pageSize.recordSuccess(records.size(), elapsed);
@@ -155,8 +162,9 @@ Result<ChangedRecords> Puller::processReply(const Request &request, const Transp
     if (!pulled.isApplied && m_longPollTimeout.count() > 0)
         m_dueAt = m_clock.steady() + stalePageRetryDelay;
     m_receivedCount += records.size();
+    // A long poll that only repeats changes without moving the cursor must not start a busy loop.
     if (pulled.isUpToDate)
-        markCaughtUp(request, true);
+        markCaughtUp(request, !request.isLongPoll || page->nextCursor != position.cursor);
     return pulled.changed;
 }
 
@@ -195,7 +203,7 @@ Result<ChangedRecords> Puller::handleRejection(const PullPosition &position, con
 }
 
 /// Schedules the next request. If a long poll ended early without changes, for example because the server is
-/// shutting down, the next one starts only after the full timeout.
+/// shutting down or ignores `wait`, the next one starts only after the full timeout.
 void Puller::markCaughtUp(const Request &request, bool hadChanges)
 {
     m_ownChanges.clear();

@@ -16,6 +16,9 @@ namespace {
 /// An upper bound for the size of a batch operation or its result, without the fields of the record.
 constexpr qint64 batchElementOverhead = 1024;
 
+/// The time without batches after the server seemed to lack their route.
+constexpr Milliseconds batchPauseDuration = std::chrono::minutes(10);
+
 qint64 batchElementSize(const Lease &lease) { return lease.operation.payload.size() + batchElementOverhead; }
 
 } // namespace
@@ -39,13 +42,23 @@ Pusher::Pusher(SyncStore &store, Transport &transport, const SyncStateMachine &s
 
 int Pusher::freeSlots() const
 {
+    if (isAwaitingFirstBatch())
+        return 0;
     return maxRequestsInFlight(m_stateMachine.phase()) - static_cast<int>(m_requests.size());
 }
 
 bool Pusher::isBatchingEnabled() const
 {
     return !m_isSingleStepping && m_stateMachine.phase() == SyncPhase::Sending &&
-           m_transport.supportsBatches();
+           m_transport.supportsBatches() && m_clock.steady() >= m_batchesResumeAt;
+}
+
+/// Returns true if a batch is in flight, with unexpired leases, and the server may not support batches.
+bool Pusher::isAwaitingFirstBatch() const
+{
+    return !m_hasBatchSucceeded && std::ranges::any_of(m_requests, [this](const Request &request) {
+        return request.leases.size() > 1 && m_clock.now() < request.sentAt + leaseDuration;
+    });
 }
 
 Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, ChangedRecords &changed)
@@ -134,6 +147,8 @@ void Pusher::handleReply(const Request &request, const TransportReply &reply)
     }
     if (responses.first().kind == Kind::ReceiptRequired)
         return send({request.leases, request.accessToken, true});
+    if (request.leases.size() > 1)
+        updateBatchSupport(reply);
 
     QList<Lease> nextLeases;
     const auto changed = m_store.inTransaction([&]() -> Result<ChangedRecords> {
@@ -265,6 +280,18 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
                                                                  : operationBackoff(step, m_random));
 }
 
+/// Notes whether the \p reply to a batch shows that the server supports batches. A missing route only pauses
+/// them, because the response may be from a proxy, and the server may be updated.
+void Pusher::updateBatchSupport(const TransportReply &reply)
+{
+    if (isBatchRouteMissing(reply)) {
+        m_batchesResumeAt = m_clock.steady() + batchPauseDuration;
+        m_hasBatchSucceeded = false;
+    } else if (isServerOk(reply)) {
+        m_hasBatchSucceeded = true;
+    }
+}
+
 /// Halves the batch size after a rejection or a timeout, and lets it grow after a success.
 ///
 /// Halving a rejected batch isolates an invalid operation, because only the rejection of a single request is
@@ -272,6 +299,8 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
 void Pusher::adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply,
                              Milliseconds elapsed)
 {
+    if (isBatchRouteMissing(reply))
+        return;
     if (responses.first().kind == Kind::BatchRejected || (reply.mayHaveTimedOut() && responses.size() > 1))
         m_batchSize.recordFailure(responses.size());
     else if (reply.status / 100 == 2)

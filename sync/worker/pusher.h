@@ -12,8 +12,8 @@ namespace daybook {
 /// Sends operations: leases them, builds the requests, classifies the responses and commits the results.
 ///
 /// Each request occupies one slot until it completes, and the phase of the SyncStateMachine determines the
-/// number of slots. Use the pusher only in the thread of the transport. The destructor aborts all requests
-/// without calling the handler.
+/// number of slots. Batches are optional for a server, so the first batch occupies all slots. Use the pusher
+/// only in the thread of the transport. The destructor aborts all requests without calling the handler.
 class Pusher
 {
 public:
@@ -46,6 +46,7 @@ private:
 
     int freeSlots() const;
     bool isBatchingEnabled() const;
+    bool isAwaitingFirstBatch() const;
     void distribute(const QList<Lease> &leases, const QString &accessToken);
     void send(Request request);
     void handleReply(const Request &request, const TransportReply &reply);
@@ -54,6 +55,7 @@ private:
     Result<ChangedRecords> commit(const QList<Lease> &leases, QList<ClassifiedResponse> &responses,
                                   QList<Lease> &nextLeases);
     Result<ChangedRecords> recordFailure(const Lease &lease, ClassifiedResponse &response, bool isInBatch);
+    void updateBatchSupport(const TransportReply &reply);
     void adjustBatchSize(const QList<ClassifiedResponse> &responses, const TransportReply &reply,
                          Milliseconds elapsed);
 
@@ -67,6 +69,8 @@ private:
     std::list<Request> m_requests;                    ///< in flight
     AttemptTrigger m_trigger = AttemptTrigger::Start; ///< recorded for the next leases
     AdaptiveLimit m_batchSize;                        ///< see adjustBatchSize()
+    Milliseconds m_batchesResumeAt{};                 ///< steady time; see updateBatchSupport()
+    bool m_hasBatchSucceeded = false;
     bool m_isSingleStepping = false;
 };
 

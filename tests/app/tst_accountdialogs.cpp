@@ -263,7 +263,7 @@ private Q_SLOTS:
 private:
     MainWindow &window() const { return m_fixture->window(); }
     WindowDriver driver() const { return m_fixture->driver(); }
-    Account account() const { return m_fixture->application->database().account(); }
+    Account account() const { return m_fixture->application->database().internals().account(); }
 
     void closeSignInDialog() const
     {
@@ -286,4 +286,5 @@ DAYBOOK_TEST(TestAccountDialogs)
 
 } // namespace daybook::tst_accountdialogs
 
+#include "sync/databaseinternals.h"
 #include "tst_accountdialogs.moc"

@@ -91,7 +91,7 @@ private Q_SLOTS:
 
     void passwordResetKeepsUnsentChanges()
     {
-        const AccountId id = m_application->database().account().id;
+        const AccountId id = m_application->database().internals().account().id;
         QCOMPARE(m_server->run({u"session"_s, u"revoke"_s, u"--all"_s}), 0);
         addEntry(*m_application, u"kept"_s);
         WAIT_VERIFY(driver().action("signInAction").isVisible());
@@ -103,7 +103,7 @@ private Q_SLOTS:
             childNamed<QLineEdit>(*dialog, name)->setText(u"a new password"_s);
         WindowDriver::click(*dialog, "signInButton");
         WAIT_VERIFY(!dialog);
-        QCOMPARE(m_application->database().account().id, id);
+        QCOMPARE(m_application->database().internals().account().id, id);
         WAIT_COMPARE(m_application->session()->viewState().queue.unfinished(), 0);
         QCOMPARE(signInOtherDevice(u"a new password"_s), 0);
         QCOMPARE(otherDevice().runCli({u"sync"_s}).exitCode, 0);
@@ -120,8 +120,8 @@ private Q_SLOTS:
         WAIT_VERIFY(!messageIn(*dialog).isEmpty());
         childNamed<QLineEdit>(*dialog, "passwordEdit")->setText(password);
         WindowDriver::click(*dialog, "deleteAccountButton");
-        WAIT_VERIFY(m_application->database().account().isLocalOnly());
-        QCOMPARE(m_application->database().accounts().signedOutAccounts()->size(), 1);
+        WAIT_VERIFY(m_application->database().internals().account().isLocalOnly());
+        QCOMPARE(m_application->database().internals().accounts().signedOutAccounts()->size(), 1);
         QCOMPARE(signInOtherDevice(password), 5);
     }
 
@@ -258,7 +258,7 @@ private Q_SLOTS:
         submitToken(false);
         WAIT_VERIFY(driver().dialog<TokenSecretDialog>());
         driver().trigger("changePasswordAction");
-        QVERIFY(m_application->database().signOut());
+        QVERIFY(m_application->database().internals().signOut());
         QVERIFY(!driver().dialog<QDialog>());
         QVERIFY(!driver().action("credentialsAction").isVisible());
     }
@@ -409,4 +409,5 @@ DAYBOOK_TEST(TestAccountManagement)
 
 } // namespace daybook::tst_accountmanagement
 
+#include "sync/databaseinternals.h"
 #include "tst_accountmanagement.moc"

@@ -426,7 +426,7 @@ void TestApplication::promptsAfterSignInByOtherProcess()
 void TestApplication::signOutDialogStartsSync()
 {
     signIn(QStringLiteral("ana"));
-    WAIT_VERIFY(m_application->database().status().isPullComplete);
+    WAIT_VERIFY(m_application->database().internals().status().isPullComplete);
     // The sync service is not notified of a change through another connection.
     QVERIFY(EntryStore::open(store().handle()).value()->addEntry(testtrackers::checked(fieldsWith(0))));
     QCOMPARE(store().queueSummary().value().unfinished(), 1);
@@ -505,7 +505,7 @@ void TestApplication::importResultDoesNotReachNextAccount()
     for (const QDeadlineTimer deadline(testTimeoutMs); notes().isEmpty() && !deadline.hasExpired();)
         QThread::msleep(1);
     QCOMPARE(notes(), QStringList{QStringLiteral("of ana")});
-    QVERIFY(m_application->database().signOut());
+    QVERIFY(m_application->database().internals().signOut());
     QVERIFY(current().isLocalOnly());
 
     QVERIFY(previewFile("2026-04-04;2;local\n")); // Queued behind the import.
@@ -594,4 +594,5 @@ DAYBOOK_TEST(TestApplication)
 
 } // namespace daybook::tst_application
 
+#include "sync/databaseinternals.h"
 #include "tst_application.moc"

@@ -946,4 +946,5 @@ DAYBOOK_TEST(TestImporter)
 
 } // namespace daybook::tst_importer
 
+#include "sync/record/fieldsjson.h"
 #include "tst_importer.moc"

@@ -69,7 +69,8 @@ private Q_SLOTS:
         m_fixture->driver().signOut();
         QCOMPARE(textArea().toPlainText(), QString());
         QCOMPARE(storedText(), m_text);
-        QVERIFY(m_fixture->application->database().accounts().scheduleRemoval(m_fixture->account.id, true));
+        QVERIFY(m_fixture->application->database().internals().accounts().scheduleRemoval(
+            m_fixture->account.id, true));
         m_fixture->application.reset();
         unwrap(finishRemovals(paths()));
         QVERIFY(!QDir(paths().draftsPath(m_fixture->account.id)).exists());
@@ -107,4 +108,5 @@ DAYBOOK_TEST(TestJournalDrafts)
 
 } // namespace daybook::tst_journaldrafts
 
+#include "sync/databaseinternals.h"
 #include "tst_journaldrafts.moc"

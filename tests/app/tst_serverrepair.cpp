@@ -56,7 +56,7 @@ private Q_SLOTS:
 
         // Changing the account closes the dialog and abandons the running comparison.
         WindowDriver::click(*dialog, "compareButton");
-        QVERIFY(m_application->database().signOut());
+        QVERIFY(m_application->database().internals().signOut());
         QVERIFY(!driver().dialog<ComparisonDialog>());
     }
 

@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(restart());
         // A running sign-out would remove the tokens within two iterations of the event loop.
         for (int i = 0; i < 3; ++i)
-            QVERIFY(*awaitResult(m_application->database().accounts().hasSession(signedOut)));
+            QVERIFY(*awaitResult(m_application->database().internals().accounts().hasSession(signedOut)));
         QCOMPARE(AccountManager(dataFolder().database()).pendingSignOuts().value().size(), 1);
         setWorkingOffline(false);
         WAIT_VERIFY(AccountManager(dataFolder().database()).pendingSignOuts().value().isEmpty());
@@ -90,7 +90,7 @@ private Q_SLOTS:
     void signOutResetsStoredOfflineMode()
     {
         setWorkingOffline(true);
-        QVERIFY(m_application->database().signOut());
+        QVERIFY(m_application->database().internals().signOut());
         QVERIFY(signIn());
         QVERIFY(restart());
         WAIT_COMPARE(viewState().service.connection, ServiceStatus::Connection::Online);
@@ -108,8 +108,9 @@ private Q_SLOTS:
         QFETCH(bool, isServerDown);
         if (isServerDown)
             m_server->kill();
-        const QSignalSpy ended(&m_application->database().accounts(), &AccountManager::sessionEnded);
-        QVERIFY(m_application->database().signOut());
+        const QSignalSpy ended(&m_application->database().internals().accounts(),
+                               &AccountManager::sessionEnded);
+        QVERIFY(m_application->database().internals().signOut());
         QVERIFY(viewState().account.isLocalOnly());
         WAIT_COMPARE(ended.size(), 1);
         const auto *message = childNamed<InlineMessage>(m_application->window(), "windowMessage");
@@ -173,7 +174,7 @@ private:
     bool signIn()
     {
         const SignInInput request{m_server->url().toString(), u"ana"_s, m_password, true};
-        return awaitResult(m_application->database().accounts().signIn(request)).has_value();
+        return awaitResult(m_application->database().internals().accounts().signIn(request)).has_value();
     }
 
     const QString m_password = u"correct horse battery"_s;
@@ -186,4 +187,5 @@ DAYBOOK_TEST(TestSessionLifecycle)
 
 } // namespace daybook::tst_sessionlifecycle
 
+#include "sync/databaseinternals.h"
 #include "tst_sessionlifecycle.moc"

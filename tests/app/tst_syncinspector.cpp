@@ -143,7 +143,7 @@ private Q_SLOTS:
             ids.append(session().store().addEntry(testtrackers::checked(fieldsWith(0))).value());
         pause();
         QVERIFY(session().store().setLabel(ids, u"edited"_s));
-        const QSignalSpy hits(&database(), &Database::faultHit);
+        const QSignalSpy hits(&database().internals(), &DatabaseInternals::faultHit);
         for (const QString &fault : faults)
             addFault(fault);
         driver().trigger("pauseSyncAction");
@@ -153,7 +153,7 @@ private Q_SLOTS:
         WindowDriver::click(window(), "faultBannerButton");
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
         WAIT_VERIFY(isSynced(*m_application));
-        const auto comparison = database().accounts().compareWithServer(session().account().id);
+        const auto comparison = database().internals().accounts().compareWithServer(session().account().id);
         QCOMPARE(comparison->comparedCount, count);
         QCOMPARE(comparison->differences.size(), 0);
         QCOMPARE(session().store().entry(ids.last())->fields.label, u"edited"_s);
@@ -168,7 +168,7 @@ private Q_SLOTS:
                     ->findChild<InlineMessage *>()
                     ->text()
                     .contains(u"lose-request, lose-reply"));
-        QVERIFY(database().faults().isEmpty());
+        QVERIFY(database().internals().faults().isEmpty());
 
         const RecordId id = add(u"target"_s);
         WAIT_VERIFY(isSynced(*m_application));
@@ -177,12 +177,13 @@ private Q_SLOTS:
         target->setCurrentIndex(target->count() - 1);
         WindowDriver::click(window(), "addFaultButton");
         WindowDriver::click(window(), "status=422,times=1");
-        QCOMPARE(database().faults().last().toText(), u"lose-request,record=%1,times=1"_s.arg(id.toString()));
+        QCOMPARE(database().internals().faults().last().toText(),
+                 u"lose-request,record=%1,times=1"_s.arg(id.toString()));
 
         auto *list = childNamed<QTreeWidget>(window(), "activeFaultsList");
         list->setCurrentItem(list->topLevelItem(1));
         WindowDriver::click(window(), "removeFaultButton");
-        QCOMPARE(database().faults(), QList{Fault::fromText(u"status=422,times=1"_s).value()});
+        QCOMPARE(database().internals().faults(), QList{Fault::fromText(u"status=422,times=1"_s).value()});
     }
 
     void exportsTrafficWithoutSecrets()
@@ -218,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(queue().rowCount(), 0);
         QVERIFY(!childNamed<QCheckBox>(window(), "includeValuesCheckBox")->isChecked());
         QCOMPARE(traffic().rowCount(), 0);
-        QVERIFY(database().traffic().isEmpty() && database().faults().isEmpty());
+        QVERIFY(database().internals().traffic().isEmpty() && database().internals().faults().isEmpty());
         QVERIFY(!window().findChild<FaultBanner *>()->isVisible());
         QVERIFY(!m_application->workspace().secondDevice().application() &&
                 !QFile::exists(secondDeviceFolder()));
@@ -226,13 +227,13 @@ private Q_SLOTS:
 
     void outageAlsoAffectsSignOut()
     {
-        const QSignalSpy ended(&database().accounts(), &AccountManager::sessionEnded);
+        const QSignalSpy ended(&database().internals().accounts(), &AccountManager::sessionEnded);
         addFault(u"offline"_s);
         driver().signOut();
         WAIT_COMPARE(ended.size(), 1);
         const auto outcome = ended[0][0].value<EndedSession>();
         QVERIFY(outcome.hadTokens && !outcome.isRevoked);
-        QVERIFY(database().traffic().isEmpty());
+        QVERIFY(database().internals().traffic().isEmpty());
     }
 
     void reopensSecondDeviceWithUnsyncedChanges()
@@ -249,7 +250,7 @@ private Q_SLOTS:
     void hidesSecondDeviceAfterSignOutAndRemovesItWithAccount()
     {
         addUnsyncedEntryOnSecondDevice();
-        QVERIFY(m_application->database().signOut());
+        QVERIFY(m_application->database().internals().signOut());
         QCoreApplication::processEvents();
         QVERIFY(!m_application->workspace().secondDevice().application() &&
                 QFile::exists(secondDeviceFolder()));
@@ -326,7 +327,7 @@ private:
     static bool isSynced(Application &application)
     {
         AccountSession &account = *application.session();
-        const ServiceStatus status = application.database().status();
+        const ServiceStatus status = application.database().internals().status();
         return account.viewState().queue.unfinished() == 0 && status.isPullComplete && !status.isBusy;
     }
 
@@ -365,7 +366,7 @@ private:
     {
         WAIT_VERIFY(isSynced(*m_application));
         driver().trigger("pauseSyncAction");
-        WAIT_VERIFY(!database().status().isPullComplete);
+        WAIT_VERIFY(!database().internals().status().isPullComplete);
         QVERIFY(window().findChild<FaultBanner *>()->isVisible());
     }
 
@@ -386,4 +387,5 @@ DAYBOOK_TEST(TestSyncInspector)
 
 } // namespace daybook::tst_syncinspector
 
+#include "sync/databaseinternals.h"
 #include "tst_syncinspector.moc"

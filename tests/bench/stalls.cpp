@@ -10,6 +10,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/account/credentialstore.h"
 #include "sync/core/clock.h"
+#include "sync/databaseinternals.h"
 #include "sync/widgets/inspectortable.h"
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/samples.h"
@@ -22,6 +23,8 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
+
+#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 #include <QApplication>
@@ -57,8 +60,8 @@ public:
     {
         m_database.setWorkingOffline(true); // The benchmarks that sync use SyncRunner.
         TRY(m_database.isOpen() ? m_database.reload()
-                                : m_database.open(m_folder.databasePath(), daybookSchema(),
-                                                  {.storeFactory = AccountSession::openStore}));
+                                : m_database.internals().open(m_folder.databasePath(), daybookSchema(),
+                                                              {.storeFactory = AccountSession::openStore}));
         m_session = std::make_unique<AccountSession>(m_database, m_clock);
         m_loader = std::make_unique<StatisticsLoader>(m_session->store().handle());
         EntryPage *page = &m_window.pages().entryPage();
@@ -345,7 +348,7 @@ int runInspect(const QStringList &arguments)
     window.pages().activatePage({Destination::Page::AllEntries});
     window.setInspectorVisible(true);
     AccountSession &session = *application.session();
-    application.database().setSingleStepping(true);
+    application.database().internals().setSingleStepping(true);
 
     EventLoopMonitor monitor;
     QTimer steps;
@@ -355,7 +358,7 @@ int runInspect(const QStringList &arguments)
         if (step < browsingSteps)
             table->setCurrentIndex(table->model()->index(table->model()->rowCount() - 1, 0));
         else if (step == browsingSteps)
-            application.database().setSingleStepping(false);
+            application.database().internals().setSingleStepping(false);
         ++step;
     });
     QObject::connect(&session, &AccountSession::viewStateChanged, &application, [](const ViewState &state) {
@@ -363,14 +366,15 @@ int runInspect(const QStringList &arguments)
             QApplication::exit();
     });
     const SignInInput request{arguments.at(3), arguments.at(4), QTextStream(stdin).readLine(), true};
-    application.database().accounts().signIn(request).then([&](const AccountResult<SignInResult> &result) {
-        if (!result)
-            return QApplication::exit(fail(result.error()));
-        QTimer::singleShot(startupDelay, &application, [&] {
-            monitor.start();
-            steps.start(keyInterval);
+    application.database().internals().accounts().signIn(request).then(
+        [&](const AccountResult<SignInResult> &result) {
+            if (!result)
+                return QApplication::exit(fail(result.error()));
+            QTimer::singleShot(startupDelay, &application, [&] {
+                monitor.start();
+                steps.start(keyInterval);
+            });
         });
-    });
     const int exitCode = QApplication::exec();
     return exitCode != 0 ? exitCode : printResult(monitor);
 }

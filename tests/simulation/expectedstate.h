@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "tests/simulation/simulatedserver.h"
 
 #include <map>

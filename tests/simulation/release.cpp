@@ -2,6 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "tests/support/storefixture.h"
 
 #include <array>

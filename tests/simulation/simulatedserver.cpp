@@ -4,6 +4,7 @@
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/network/requestbuilder.h"
+#include "sync/record/fieldsjson.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/simulation/release.h"
 #include "tests/support/storefixture.h"

@@ -1,6 +1,7 @@
 #include "tests/simulation/simulation.h"
 
 #include "sync/internal/protocol/endpoints.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/recordtable.h"

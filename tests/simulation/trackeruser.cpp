@@ -6,6 +6,7 @@
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
+#include "sync/record/fieldsjson.h"
 #include "tests/support/storefixture.h"
 
 #include <DaybookSync/Backup>

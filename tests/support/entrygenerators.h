@@ -2,6 +2,7 @@
 
 #include "models/entry/entry.h"
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 
 #include <rapidcheck.h>
 

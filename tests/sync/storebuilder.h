@@ -2,6 +2,7 @@
 
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/fingerprint.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/operation.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"

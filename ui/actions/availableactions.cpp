@@ -1,5 +1,7 @@
 #include "ui/actions/availableactions.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <algorithm>
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <DaybookSync/RecordDetails>
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 namespace daybook {
 

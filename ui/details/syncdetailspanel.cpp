@@ -13,6 +13,8 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/widgets/wrappingtreeview.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>

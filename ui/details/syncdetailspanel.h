@@ -3,7 +3,7 @@
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/RecordDetails>
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QWidget>
 

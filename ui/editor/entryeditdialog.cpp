@@ -26,14 +26,14 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
       m_entry(entry),
       m_inputs(new EntryInputs(u"editor"_s)),
       m_time(new TimestampEdit(clock)),
-      m_note(new QPlainTextEdit(entry.fields.note))
+      m_note(new QPlainTextEdit)
 {
     setWindowTitle(tr("Edit Entry"));
     m_inputs->setLookup(lookup);
     m_inputs->setTrackers(trackers);
     m_inputs->setEntry(entry);
     addAdditionalEditors();
-    m_time->setRecordedAt(entry.fields.recordedAt);
+
     m_inputs->addInput(u"time"_s, tr("Ti&me"), m_time);
     m_note->setObjectName(u"noteEdit"_s);
     m_note->setAccessibleName(fieldTitle(u"note"_s));
@@ -41,7 +41,7 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
     m_note->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_note->setMinimumHeight(fontMetrics().height() * 4);
     m_inputs->setExternalInput(u"note"_s, m_note);
-    m_initialTexts = texts();
+    showEntry();
 
     auto *noteLabel = new QLabel(tr("&Note"));
     noteLabel->setForegroundRole(QPalette::PlaceholderText);
@@ -75,12 +75,30 @@ void EntryEditDialog::addAdditionalEditors()
     for (const Field &field : additionalEntryFields()) {
         if (field.name == u"label")
             continue;
-        auto *edit = new QLineEdit(formatFieldValue(Fields(m_entry.fields).value(field.name), locale()));
+        auto *edit = new QLineEdit;
         edit->setObjectName(field.name + "Edit"_L1);
         edit->setAccessibleName(fieldTitle(field.name));
         m_inputs->addInput(field.name, fieldTitle(field.name), edit, 1);
         m_additionalEditors[field.name] = edit;
     }
+}
+
+void EntryEditDialog::setEntry(const Entry &entry)
+{
+    if (std::exchange(m_entry, entry).fields == entry.fields)
+        return;
+    m_inputs->setEntry(entry);
+    showEntry();
+}
+
+/// Fills the inputs that EntryInputs does not own.
+void EntryEditDialog::showEntry()
+{
+    m_time->setRecordedAt(m_entry.fields.recordedAt);
+    m_note->setPlainText(m_entry.fields.note);
+    for (const auto &[name, edit] : m_additionalEditors.asKeyValueRange())
+        edit->setText(formatFieldValue(Fields(m_entry.fields).value(name), locale()));
+    m_initialTexts = texts();
 }
 
 void EntryEditDialog::showError(const QString &text) { m_inputs->message().showError(text); }

@@ -26,7 +26,9 @@ public:
     EntryEditDialog(const Entry &entry, const TrackerList &trackers, const EntryLookup *lookup,
                     const Clock &clock, QWidget *parent = nullptr);
 
-    const RecordId &entryId() const { return m_entry.id; }
+    const Entry &entry() const { return m_entry; } ///< the state that the inputs have started from
+    /// Replaces the inputs with a later state of the entry, if its fields differ.
+    void setEntry(const Entry &entry);
     void showError(const QString &text);
     EntryInputs &inputs() const { return *m_inputs; }
     /// Returns true if any input differs from its initial value.
@@ -45,6 +47,7 @@ protected:
 
 private:
     void addAdditionalEditors();
+    void showEntry();
     QMap<QString, QString> texts() const;
 
     Entry m_entry;

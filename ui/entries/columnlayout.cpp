@@ -4,7 +4,7 @@
 #include "ui/entries/entrydelegate.h"
 #include "ui/entries/entrytableview.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QAction>
 #include <QHeaderView>

@@ -9,6 +9,7 @@
 #include <DaybookSync/Clock>
 #include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDetails>
+#include <DaybookSync/SyncBadge>
 
 #include <QPointer>
 #include <QTimer>

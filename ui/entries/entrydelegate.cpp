@@ -4,6 +4,8 @@
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>

@@ -1,5 +1,7 @@
 #include "ui/entries/syncbadgeproxymodel.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QFont>
 
 #include <utility>

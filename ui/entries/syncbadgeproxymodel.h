@@ -3,7 +3,7 @@
 #include "models/items/entrytablemodel.h"
 
 #include <DaybookSync/Clock>
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QIdentityProxyModel>
 

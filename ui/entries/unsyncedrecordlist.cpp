@@ -3,6 +3,8 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QKeyEvent>
 
 namespace daybook {

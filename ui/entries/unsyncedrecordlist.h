@@ -3,7 +3,7 @@
 #include "models/query/entryfilter.h"
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QListWidget>
 

@@ -10,6 +10,8 @@
 #include "ui/presentation/syncblocker.h"
 #include "ui/presentation/theme.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QTimer>

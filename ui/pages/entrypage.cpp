@@ -20,7 +20,7 @@
 #include "ui/today/figuretiles.h"
 #include "ui/widgets/painting.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QAction>
 #include <QBoxLayout>

@@ -3,6 +3,7 @@
 #include "sync/internal/texts/problemtext.h"
 
 #include <DaybookSync/Operation>
+#include <DaybookSync/SyncBadge>
 
 #include <QCoreApplication>
 

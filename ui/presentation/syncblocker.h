@@ -2,7 +2,7 @@
 
 #include "ui/presentation/viewstate.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 namespace daybook {
 

@@ -5,6 +5,8 @@
 #include "ui/sidebar/sidebarmodel.h"
 #include "ui/widgets/painting.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QPainter>
 
 namespace daybook {

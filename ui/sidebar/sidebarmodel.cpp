@@ -5,6 +5,8 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/syncblocker.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <algorithm>
 
 namespace daybook {

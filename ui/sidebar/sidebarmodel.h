@@ -4,7 +4,7 @@
 #include "ui/actions/destination.h"
 #include "ui/presentation/viewstate.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QAbstractListModel>
 

@@ -17,7 +17,7 @@
 #include "ui/widgets/choicebuttons.h"
 #include "ui/widgets/painting.h"
 
-#include <DaybookSync/SyncBadgeDelegate>
+#include <DaybookSync/SyncBadge>
 
 #include <QBoxLayout>
 #include <QLabel>

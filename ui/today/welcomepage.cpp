@@ -9,6 +9,8 @@
 #include "ui/today/tilelayout.h"
 #include "ui/widgets/painting.h"
 
+#include <DaybookSync/SyncBadge>
+
 #include <QAbstractButton>
 #include <QBoxLayout>
 #include <QGridLayout>

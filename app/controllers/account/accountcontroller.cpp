@@ -9,7 +9,7 @@
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 
@@ -101,15 +101,17 @@ void AccountController::connectSignOut()
     connect(&m_removal, &DataRemovalController::removalEnded, this, &AccountController::removalEnded);
     connect(&m_removal, &DataRemovalController::removalEnded, this,
             &AccountController::updateLocalEntryCount);
-    connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
-        if (!session.removal)
-            m_message.showWarning(tr("The previous session could not be removed from this device. Check that "
-                                     "the keychain is unlocked, then restart Daybook to try again."));
-        if (session.hadTokens && !session.isRevoked)
-            m_message.showWarning(
-                tr("The server did not confirm the sign-out, so the previous session may still "
-                   "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
-    });
+    connect(&m_database.internals().accounts(), &AccountManager::sessionEnded, this,
+            [this](const EndedSession &session) {
+                if (!session.removal)
+                    m_message.showWarning(
+                        tr("The previous session could not be removed from this device. Check that "
+                           "the keychain is unlocked, then restart Daybook to try again."));
+                if (session.hadTokens && !session.isRevoked)
+                    m_message.showWarning(
+                        tr("The server did not confirm the sign-out, so the previous session may still "
+                           "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
+            });
     connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::finishDiscard);
     connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
     connect(&m_transfer, &AccountTransferJob::discardFinished, this, [this](const Result<void> &result) {
@@ -129,7 +131,7 @@ void AccountController::connectLocalEntries(const MainWindowActions &actions)
             [this] { askAboutLocalEntries(DefaultChoice::Move); });
     connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
-        m_database.reloadRecords();
+        m_database.internals().reloadRecords();
         if (m_transfer.isMoving())
             return;
         m_moveProgress.reset();
@@ -152,7 +154,7 @@ bool AccountController::prepareAccountChange()
 
 void AccountController::signOut()
 {
-    if (const auto signedOut = m_database.signOut(); !signedOut)
+    if (const auto signedOut = m_database.internals().signOut(); !signedOut)
         handleSignOutError(signedOut.error());
 }
 
@@ -235,7 +237,7 @@ void AccountController::offerToReplaceAccounts(AccountId previous)
 void AccountController::askAboutReplacedAccount(const SignedOutAccount &summary)
 {
     const auto replace = [this, source = summary.account.id] {
-        if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
+        if (const auto marked = m_database.internals().accounts().markReplaced(source, account().id); !marked)
             Q_EMIT failed(marked.error());
         else
             moveLocalEntries({source});
@@ -261,7 +263,7 @@ void AccountController::warnAboutOrphanedAccount(const SignedOutAccount &summary
 void AccountController::moveLocalEntries(const QList<AccountId> &sources)
 {
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
-    m_database.store().takeUndoHistory();
+    m_database.internals().store().takeUndoHistory();
     m_transfer.moveLocalEntries(account().id, sources);
     showMoveProgress();
 }
@@ -269,10 +271,10 @@ void AccountController::moveLocalEntries(const QList<AccountId> &sources)
 /// Resumes an unfinished move of local entries. Returns false if there is none.
 bool AccountController::resumeMove()
 {
-    const auto isUnfinished = m_database.accounts().hasUnfinishedTransfer();
+    const auto isUnfinished = m_database.internals().accounts().hasUnfinishedTransfer();
     if (!isUnfinished || !*isUnfinished)
         return false;
-    if (const auto localOnly = m_database.accounts().localOnly(); !localOnly)
+    if (const auto localOnly = m_database.internals().accounts().localOnly(); !localOnly)
         Q_EMIT failed(localOnly.error());
     else if (!m_transfer.isMoving())
         moveLocalEntries({localOnly->id});
@@ -300,6 +302,6 @@ qint64 AccountController::offeredCount() const
     return m_localEntryCount > 0 ? m_localEntryCount : m_localRecordCount;
 }
 
-Account AccountController::account() const { return m_database.account(); }
+Account AccountController::account() const { return m_database.internals().account(); }
 
 } // namespace daybook

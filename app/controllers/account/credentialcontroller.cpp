@@ -15,7 +15,7 @@
 #include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/resultmessage.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 #include <QMessageBox>
@@ -117,7 +117,7 @@ void CredentialController::openDeletionDialog()
 {
     if (!m_accounts.prepareAccountChange())
         return;
-    m_deletionDialog = new DeleteAccountDialog(m_database.account(), &m_window);
+    m_deletionDialog = new DeleteAccountDialog(m_database.internals().account(), &m_window);
     m_deletionDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_deletionDialog, &DeleteAccountDialog::deletionRequested, this,
             &CredentialController::deleteAccount);
@@ -130,7 +130,7 @@ void CredentialController::deleteAccount(const QString &password)
     const auto onSuccess = [&database = m_database, &message = m_message, dialog = m_deletionDialog] {
         if (dialog)
             dialog->accept();
-        const Result<void> signedOut = database.signOut();
+        const Result<void> signedOut = database.internals().signOut();
         message.showSuccess(tr("The account was deleted. To export or remove the copy on this device, choose "
                                "Account > Sign In."));
         if (!signedOut)
@@ -292,8 +292,8 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    const QString command = exampleTokenCommand(m_database.account().serverOrigin, token.credential.scope,
-                                                token.secret, CommandLayout::Wrapped);
+    const QString command = exampleTokenCommand(m_database.internals().account().serverOrigin,
+                                                token.credential.scope, token.secret, CommandLayout::Wrapped);
     auto *dialog = new TokenSecretDialog(token, command, dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
@@ -305,8 +305,8 @@ void CredentialController::openAddPhoneDialog()
     const Result<TrackerList> trackers = m_store.trackers();
     if (!trackers)
         return m_message.showWarning(toFormError(trackers.error()).text);
-    m_addPhoneDialog =
-        new AddPhoneDialog(QUrl(m_database.account().serverOrigin), trackers->ordered(), &m_window);
+    m_addPhoneDialog = new AddPhoneDialog(QUrl(m_database.internals().account().serverOrigin),
+                                          trackers->ordered(), &m_window);
     m_addPhoneDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_addPhoneDialog, &AddPhoneDialog::pairingRequested, this, &CredentialController::createPairing);
     m_addPhoneDialog->open();

@@ -3,7 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "ui/account/removedatadialog.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/Recovery>
 
 namespace daybook {
@@ -31,7 +31,7 @@ void DataRemovalController::remove(const Account &account)
     connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
             [this, account] { scheduleRemoval(account, Loss::Confirmed); });
     // If another process has just signed in to the account, the user has not chosen to sign out.
-    if (!account.signedIn || account.id != m_database.account().id)
+    if (!account.signedIn || account.id != m_database.internals().account().id)
         m_dialog->warnAboutSignedOutAccount();
     else if (m_database.isWorkingOffline())
         m_dialog->warnAboutOfflineMode();
@@ -67,7 +67,7 @@ void DataRemovalController::openDialog(const QString &username)
 void DataRemovalController::compare(const Account &account)
 {
     m_comparison =
-        m_queue.run([&accounts = m_database.accounts(), id = account.id](
+        m_queue.run([&accounts = m_database.internals().accounts(), id = account.id](
                         const Progress &progress) { return accounts.compareWithServer(id, progress); },
                     [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
                         if (isCanceled || !m_dialog)
@@ -87,13 +87,14 @@ void DataRemovalController::compare(const Account &account)
 
 void DataRemovalController::scheduleRemoval(const Account &account, Loss loss)
 {
-    const auto scheduled = m_database.accounts().scheduleRemoval(account.id, loss == Loss::Confirmed);
+    const auto scheduled =
+        m_database.internals().accounts().scheduleRemoval(account.id, loss == Loss::Confirmed);
     if (scheduled)
         finishRemoval();
     else if (scheduled.error().kind != ErrorKind::Stale)
         m_dialog->showNotRemoved(scheduled.error());
     else if (const auto queue =
-                 m_database.store().queueSummary()) // A change was saved during the comparison.
+                 m_database.internals().store().queueSummary()) // A change was saved during the comparison.
         m_dialog->warnAboutUnconfirmedEntries(queue->unfinished());
     else
         m_dialog->showNotRemoved(queue.error());

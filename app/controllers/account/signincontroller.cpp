@@ -13,7 +13,7 @@
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/accountstate.h"
 
-#include <DaybookSync/Database>
+#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 
@@ -35,7 +35,7 @@ SignInController::SignInController(ProfilePaths paths, Database &database, const
       m_window(window),
       m_accounts(accounts)
 {
-    connect(actions.signIn, &QAction::triggered, this, [this] { signIn(m_database.account()); });
+    connect(actions.signIn, &QAction::triggered, this, [this] { signIn(m_database.internals().account()); });
     connect(actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(actions.changeServer, &QAction::triggered, this, &SignInController::changeServer);
     connect(actions.certificate, &QAction::triggered, this,
@@ -48,7 +48,7 @@ void SignInController::signIn(const Account &account)
         return m_message.showError(tr("A temporary profile cannot sign in. Sign in from the main window."));
     // The user may sign in to another account, which discards the input unless it belongs to no account.
     using enum LeaveConfirmation::Input;
-    const auto input = m_database.account().isLocalOnly() ? Kept : Discarded;
+    const auto input = m_database.internals().account().isLocalOnly() ? Kept : Discarded;
     m_leaveConfirmation.confirm(
         tr("Sign in now? Switching to another account discards unsaved input."), tr("Sign &In"),
         [this, account] { openDialog(account); }, input);
@@ -59,8 +59,8 @@ void SignInController::changeServer()
     m_leaveConfirmation.confirm(tr("Change the server address now?"), tr("&Change Address"), [this] {
         if (m_dialog || !m_accounts.prepareAccountChange())
             return;
-        createDialog(m_database.account(), false);
-        m_dialog->startServerChange(m_database.account());
+        createDialog(m_database.internals().account(), false);
+        m_dialog->startServerChange(m_database.internals().account());
         m_dialog->open();
     });
 }
@@ -69,7 +69,7 @@ void SignInController::openDialog(const Account &account)
 {
     if (m_dialog || !m_accounts.prepareAccountChange())
         return;
-    const Account current = m_database.account();
+    const Account current = m_database.internals().account();
     const bool hasEntries = m_browser.table().model()->rowCount() > 0 ||
                             std::ranges::any_of(m_state.trackers().listed(), [](const Tracker &tracker) {
                                 return tracker.stored.latestEntryAt.has_value();
@@ -96,22 +96,22 @@ void SignInController::createDialog(const Account &account, bool hasLocalEntries
     m_dialog.reset(dialog);
     connect(dialog, &SignInDialog::signInRequested, this,
             [this](const QString &server, const QString &username, const QString &password, bool allowsFile) {
-                watch(m_database.accounts().signIn({server, username, password, allowsFile}));
+                watch(m_database.internals().accounts().signIn({server, username, password, allowsFile}));
             });
     connect(dialog, &SignInDialog::signUpRequested, this,
             [this](const QString &server, const QString &username, const QString &password,
                    const QString &displayName, bool allowsFile) {
                 const Invitation invitation = m_dialog->invitation();
-                watch(m_database.accounts().signUp({server, username, password, allowsFile}, displayName,
-                                                   invitation.code),
+                watch(m_database.internals().accounts().signUp({server, username, password, allowsFile},
+                                                               displayName, invitation.code),
                       !invitation.isPasswordReset());
             });
-    connect(
-        dialog, &SignInDialog::serverChangeRequested, this,
-        [this](const QString &accountId, const QString &server, const QString &username,
-               const QString &password, bool allowsFile) {
-            watch(m_database.accounts().changeServer({server, username, password, allowsFile}, accountId));
-        });
+    connect(dialog, &SignInDialog::serverChangeRequested, this,
+            [this](const QString &accountId, const QString &server, const QString &username,
+                   const QString &password, bool allowsFile) {
+                watch(m_database.internals().accounts().changeServer({server, username, password, allowsFile},
+                                                                     accountId));
+            });
     connect(dialog, &SignInDialog::removeDataRequested, &m_accounts, &AccountController::removeData);
     connect(dialog, &QDialog::rejected, this, [this] {
         if (!m_request.isFinished()) // Otherwise, Qt 6.4 would write to the freed continuation.
@@ -164,7 +164,7 @@ void SignInController::askAboutCertificate(const ServerCertificate &certificate)
 {
     QWidget *dialogParent = m_dialog ? m_dialog.get() : &m_window;
     openCertificatePrompt(dialogParent, certificate, [this, certificate] {
-        if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
+        if (const auto trusted = m_database.internals().accounts().trustCertificate(certificate); !trusted)
             m_message.showError(trusted.error());
         if (m_dialog)
             m_dialog->submit();

@@ -6,6 +6,8 @@
 #include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 #include <QAction>
 
 namespace daybook {
@@ -37,7 +39,7 @@ void ComparisonController::compare()
 {
     m_dialog->setTrackers(m_state.trackers());
     m_dialog->showProgress(0);
-    m_queue.run([&accounts = m_session.database().accounts(), id = m_session.account().id](
+    m_queue.run([&accounts = m_session.database().internals().accounts(), id = m_session.account().id](
                     const Progress &progress) { return accounts.compareWithServer(id, progress); },
                 [this](const Result<ServerComparison> &comparison, bool) {
                     if (comparison)

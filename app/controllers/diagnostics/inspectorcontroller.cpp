@@ -9,6 +9,8 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
+#include <DaybookSync/DatabaseInternals>
+
 namespace daybook {
 
 InspectorController::InspectorController(AccountSession &session, const AccountState &state,
@@ -23,8 +25,8 @@ InspectorController::InspectorController(AccountSession &session, const AccountS
       m_diagnostics(diagnostics)
 {
     connect(&banners, &BannerArea::inspectorResetRequested, this, [this] {
-        m_database.setFaults({});
-        m_database.setSingleStepping(false);
+        m_database.internals().setFaults({});
+        m_database.internals().setSingleStepping(false);
     });
 }
 
@@ -70,7 +72,7 @@ void InspectorController::showError(SyncInspector::Task task, const Error &error
 
 Diagnostics::Context InspectorController::diagnosticsContext() const
 {
-    return {m_session.account().id, m_database.status().clockOffset};
+    return {m_session.account().id, m_database.internals().status().clockOffset};
 }
 
 } // namespace daybook

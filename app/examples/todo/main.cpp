@@ -20,9 +20,9 @@ int main(int argc, char **argv)
     const QDir folder(arguments.value(1, QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)));
 
     Database database;
-    const auto opened =
-        database.open(folder.filePath(u"todo.sqlite"_s), Schema{{todoCollection()}},
-                      {.accounts = {.tokenFallback = AccountOptions::TokenFallback::PrivateFile}});
+    const auto opened = database.open(
+        folder.filePath(u"todo.sqlite"_s), Schema{{todoCollection()}},
+        {.accounts = {.tokenFallback = AccountOptions::TokenFallback::PrivateFile}, .keepsSnapshots = true});
     if (!opened) {
         QMessageBox::critical(nullptr, u"Cannot Open the List"_s, opened.error().detail);
         return 1;

@@ -1,6 +1,5 @@
 #include "todowindow.h"
 
-#include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDelegate>
 #include <DaybookSync/SyncInspector>
 
@@ -47,7 +46,7 @@ TodoWindow::TodoWindow(Database &database, const QString &server)
     problem->setWordWrap(true);
     problem->hide();
     connect(&database, &Database::statusChanged, problem, [this, problem] {
-        const QString detail = m_database.status().lastErrorDetail;
+        const QString detail = m_database.syncError();
         problem->setText(u"Sync problem: %1"_s.arg(detail));
         problem->setVisible(!detail.isEmpty());
     });
@@ -83,11 +82,11 @@ QWidget *TodoWindow::createSignInForm(const QString &server)
         connect(buttons->addButton(text, QDialogButtonBox::ActionRole), &QPushButton::clicked, this,
                 [this, url, username, password, action = action] {
                     report({});
-                    m_signIn.setFuture((m_database.*action)(url->text(), username->text(), password->text()));
+                    (m_database.*action)(url->text(), username->text(), password->text());
                 });
     }
-    connect(&m_signIn, &QFutureWatcherBase::resultReadyAt, this,
-            [this] { report(finishSignIn(m_signIn.result())); });
+    connect(&m_database, &Database::accountActionFailed, this, &TodoWindow::report);
+    connect(&m_database, &Database::signedIn, this, &TodoWindow::offerTransfer);
     connect(&m_database, &Database::accountChanged, password, &QLineEdit::clear);
     auto *layout = new QFormLayout(form);
     layout->addRow(u"&Server:"_s, url);
@@ -98,34 +97,18 @@ QWidget *TodoWindow::createSignInForm(const QString &server)
 }
 
 /// Offers to move the items that were added without an account. Records change their account only on request.
-Result<void> TodoWindow::finishSignIn(const Result<SignInResult> &result)
+void TodoWindow::offerTransfer()
 {
-    if (!result)
-        return result.error();
-    if (!result->isSignedIn())
-        return Error{ErrorKind::Rejected, u"this account is at %1"_s.arg(result->previous.serverOrigin)};
-    const auto localOnly = m_database.accounts().localOnly();
-    if (!localOnly)
-        return localOnly.error();
-    const Account &local = *localOnly;
-    const auto count = m_database.accounts().recordCount(local.id);
-    if (!count)
-        return count.error();
-    if (*count == 0)
-        return {};
+    if (m_database.transferableCount() == 0)
+        return;
     auto *box = new QMessageBox(QMessageBox::Question, u"Move Items"_s,
                                 u"Move the items that were added without an account into this account?"_s,
                                 QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_database, &Database::accountAboutToChange, box, &QDialog::reject);
-    connect(box->addButton(u"&Move Items"_s, QMessageBox::AcceptRole), &QPushButton::clicked, this,
-            [this, local] {
-                const auto moved = AccountManager::transferRecords(m_database.handle(), local.id);
-                m_database.reloadRecords();
-                report(moved ? Result<void>() : moved.error());
-            });
+    connect(box->addButton(u"&Move Items"_s, QMessageBox::AcceptRole), &QPushButton::clicked, &m_database,
+            &Database::transferRecords);
     box->open();
-    return {};
 }
 
 QWidget *TodoWindow::createList()

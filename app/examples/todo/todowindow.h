@@ -3,7 +3,6 @@
 #include <DaybookSync/Database>
 #include <DaybookSync/RecordModel>
 
-#include <QFutureWatcher>
 #include <QWidget>
 
 class QLabel;
@@ -20,7 +19,7 @@ public:
 
 private:
     QWidget *createSignInForm(const QString &server);
-    daybook::Result<void> finishSignIn(const daybook::Result<daybook::SignInResult> &result);
+    void offerTransfer();
     QWidget *createList();
     void resolve(const daybook::Record &record);
     /// Shows the error in \p result, if any. Returns true on success.
@@ -28,6 +27,6 @@ private:
 
     daybook::Database &m_database;
     daybook::RecordModel m_model;
-    QFutureWatcher<daybook::AccountResult<daybook::SignInResult>> m_signIn;
+
     QLabel *m_message;
 };

@@ -9,6 +9,8 @@
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/testhooks/failpoint.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QCryptographicHash>
 
 namespace daybook::server {

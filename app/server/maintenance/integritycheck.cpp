@@ -4,6 +4,8 @@
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/transaction.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <array>
 #include <utility>
 

@@ -5,6 +5,8 @@
 #include "app/server/storage/storedids.h"
 #include "sync/internal/protocol/fieldcodec.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <algorithm>
 
 namespace daybook::server {

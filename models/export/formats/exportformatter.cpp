@@ -5,6 +5,8 @@
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/jsonwriter.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <utility>
 
 namespace daybook {

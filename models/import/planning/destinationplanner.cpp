@@ -8,6 +8,8 @@
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"
 
+#include <DaybookSync/FieldsJson>
+
 #include <QCryptographicHash>
 #include <QtEndian>
 

@@ -6,6 +6,7 @@
 #include "sync/internal/protocol/membernames.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/protocol/recordcodec.h"
+#include "sync/internal/protocol/rules.h"
 
 namespace daybook {
 
@@ -24,7 +25,7 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
     const QString name = members.text(collectionMember);
     const UntranslatedErrors untranslated; // RemoteChange::error is stored, and appears in support reports.
     const Collection *known = schema.find(name);
-    RemoteChange change{known ? *known : Collection{name}, {}, members.boolean(member::deleted)};
+    RemoteChange change{known ? *known : Collection{name}, {}, members.optionalBoolean(member::deleted)};
     if (change.deleted) {
         change.record.id = members.recordId(member::id);
         change.record.version = members.integer(member::version, 1);
@@ -35,8 +36,8 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
         change.changeNumber = members.integer(member::changeNumber, 1);
 
     if (!members.isValid()) {
-        const ValidationError first = members.problem().errors.first();
-        change.error = (first.pointer + u' ' + first.detail).trimmed();
+        change.error = RuleViolation{rule::feedPage, u"in a change, "_s + members.firstError()}.toText(200);
+        change.isMalformed = true;
     } else if (!known) {
         change.error = u"the collection is unknown"_s;
     } else if (!change.deleted) {
@@ -84,9 +85,9 @@ QByteArray encodeChangePage(const ChangePage &page)
         .object();
 }
 
-std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body)
+std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body, QString *error)
 {
-    return decodeResponse(body, [&schema](ObjectReader &members) {
+    const auto read = [&schema](ObjectReader &members) {
         ChangePage page;
         const JsonArray &elements = members.array(changes);
         page.changes.reserve(elements.size());
@@ -95,7 +96,8 @@ std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArra
         page.nextCursor = members.text(nextCursor);
         page.hasMore = members.boolean(hasMore);
         return page;
-    });
+    };
+    return decodeResponse(body, read, error, maximumPageValues);
 }
 
 } // namespace daybook

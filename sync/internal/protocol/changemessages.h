@@ -11,6 +11,10 @@ namespace daybook {
 /// not delay a save.
 constexpr int maximumPageChanges = 1000;
 
+/// The limits for a page from a server that ignores the parameter `limit`.
+constexpr qint64 maximumPageBytes = qint64(16) * 1024 * 1024;
+constexpr int maximumPageValues = 1'000'000;
+
 /// Consecutive change numbers of the feed, including both ends. The default range is empty.
 struct ChangeRange
 {
@@ -35,7 +39,8 @@ struct RemoteChange
     /// Set by decodeChangePage() if the change is malformed or violates the descriptor. The id and the
     /// version are then valid only if they could be read.
     QString error = {};
-    qint64 changeNumber = 0; ///< 0 unless the request asks for it
+    qint64 changeNumber = 0;  ///< 0 unless the request asks for it
+    bool isMalformed = false; ///< `error` names a violation of the protocol
 
     bool operator==(const RemoteChange &) const = default;
 };
@@ -54,7 +59,8 @@ struct ChangePage
 QByteArray encodeChange(const RemoteChange &change);
 QByteArray encodeChangePage(const ChangePage &page);
 /// Returns no value if the page itself is malformed. A change of a collection that \p schema lacks has an
-/// error.
-std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body);
+/// error. See decodeResponse() for \p error.
+std::optional<ChangePage> decodeChangePage(const Schema &schema, const QByteArray &body,
+                                           QString *error = nullptr);
 
 } // namespace daybook

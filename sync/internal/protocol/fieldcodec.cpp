@@ -3,6 +3,7 @@
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/jsonreader.h"
 #include "sync/internal/protocol/jsonwriter.h"
+#include "sync/record/fieldsjson.h"
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 #include "sync/internal/protocol/fingerprint.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>

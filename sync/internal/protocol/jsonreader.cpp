@@ -57,17 +57,19 @@ public:
     bool on_comment_part(string_view, error_code &) { return false; }
     bool on_comment(string_view, error_code &) { return false; }
 
+    explicit TreeBuilder(int maxValues) : m_maxValues(maxValues) {}
+
     JsonValue takeRoot() { return std::move(m_root); }
     /// Returns the duplicate key that stopped the parser, if any.
     const std::optional<QString> &duplicateKey() const { return m_duplicateKey; }
-    bool hasTooManyValues() const { return m_valueCount > maximumJsonValues; }
+    bool hasTooManyValues() const { return m_valueCount > m_maxValues; }
     /// Returns the JSON Pointer of the value that is being parsed.
     QString pointer() const;
 
 private:
     /// Returns the place of the next value in the tree. Moving finished values there would be much slower.
     JsonValue &nextValue();
-    bool countValue() { return ++m_valueCount <= maximumJsonValues; }
+    bool countValue() { return ++m_valueCount <= m_maxValues; }
 
     template<typename Content>
     bool add(Content content)
@@ -104,6 +106,7 @@ private:
     std::vector<JsonValue *> m_stack;
     std::string m_buffer; ///< the partial text of the current string, key or number
     std::optional<QString> m_duplicateKey;
+    int m_maxValues;
     int m_valueCount = 0;
 };
 
@@ -191,11 +194,11 @@ QString jsonPointerSegment(const QString &name)
     return QLatin1Char('/') + step;
 }
 
-Decoded<JsonValue> readJson(const QByteArray &text)
+Decoded<JsonValue> readJson(const QByteArray &text, int maxValues)
 {
     boost::json::parse_options options;
     options.max_depth = maximumJsonDepth;
-    boost::json::basic_parser<TreeBuilder> parser(options);
+    boost::json::basic_parser<TreeBuilder> parser(options, maxValues);
     error_code error;
     const auto size = static_cast<std::size_t>(text.size());
     const std::size_t consumed = parser.write_some(false, text.constData(), size, error);
@@ -203,7 +206,7 @@ Decoded<JsonValue> readJson(const QByteArray &text)
     if (builder.duplicateKey())
         return malformedJsonProblem(u"duplicate member \"%1\"."_s.arg(*builder.duplicateKey()));
     if (builder.hasTooManyValues())
-        return malformedJsonProblem(u"it has more than %1 values."_s.arg(maximumJsonValues));
+        return malformedJsonProblem(u"it has more than %1 values."_s.arg(maxValues));
     if (error == boost::json::error::exponent_overflow)
         return validationFailed({{builder.pointer(), u"the exponent is out of range"_s}});
     if (error)

@@ -122,6 +122,16 @@ OffsetDateTime ObjectReader::time(QAnyStringView name)
     return {};
 }
 
+Instant ObjectReader::optionalInstant(QAnyStringView name)
+{
+    const JsonValue *value = any(name);
+    const auto *text = value ? std::get_if<JsonString>(&value->content) : nullptr;
+    if (!text)
+        return {};
+    const auto time = OffsetDateTime::fromRfc3339(text->utf8);
+    return time ? time->instant : Instant();
+}
+
 bool ObjectReader::boolean(QAnyStringView name)
 {
     const bool *value = required<bool>(name, "true or false"_L1);
@@ -211,6 +221,12 @@ void ObjectReader::addError(const QString &pointer, const QString &detail)
 {
     if (m_errors.size() < maxReportedErrors)
         m_errors.append({pointer, detail});
+}
+
+QString ObjectReader::firstError() const
+{
+    const ValidationError first = m_errors.value(0);
+    return (first.pointer.isEmpty() ? u"the JSON value"_s : first.pointer) + u' ' + first.detail;
 }
 
 Problem ObjectReader::problem() const

@@ -31,7 +31,11 @@ public:
     QString optionalText(QAnyStringView name, int maximumCodePoints = unlimitedLength);
     Decimal decimal(QAnyStringView name);
     OffsetDateTime time(QAnyStringView name);
+    /// Reads a time that only informs. Returns the epoch if the member is absent or has another format.
+    Instant optionalInstant(QAnyStringView name);
     bool boolean(QAnyStringView name);
+    /// Reads a Boolean. Returns false if the member is absent or null.
+    bool optionalBoolean(QAnyStringView name) { return has(name) && boolean(name); }
     /// Reads an integer in any JSON notation, such as `3` or `3.0`.
     qint64 integer(QAnyStringView name, qint64 minimum = 0, qint64 maximum = unlimitedInteger);
     RecordId recordId(QAnyStringView name);
@@ -55,6 +59,8 @@ public:
     bool isValid() const { return m_errors.isEmpty() && !m_isSchemaUnsupported; }
     /// Returns SCHEMA_VERSION_UNSUPPORTED, or VALIDATION_FAILED with the recorded errors.
     Problem problem() const;
+    /// Describes the first error, such as `/version is required`. The text contains no values.
+    QString firstError() const;
 
 private:
     const JsonMember *find(QAnyStringView name) const;
@@ -91,18 +97,25 @@ auto decodeRequest(const QByteArray &body, Read read) -> decltype(decodeRequest(
 }
 
 /// Decodes a response \p body with \p read. Returns no value if a member is invalid. Ignores unknown members,
-/// which a newer server may send.
+/// which a newer server may send. After a failure, sets \p error to its description unless \p error is null.
 template<typename Read>
-auto decodeResponse(const QByteArray &body, Read read)
+auto decodeResponse(const QByteArray &body, Read read, QString *error = nullptr,
+                    int maxValues = maximumJsonValues)
     -> std::optional<decltype(read(std::declval<ObjectReader &>()))>
 {
-    const Decoded<JsonValue> json = readJson(body);
-    if (!json)
+    const Decoded<JsonValue> json = readJson(body, maxValues);
+    if (!json) {
+        if (error)
+            *error = QStringLiteral("the body is not valid JSON");
         return std::nullopt;
+    }
     ObjectReader members(*json);
     auto message = read(members);
-    if (!members.isValid())
+    if (!members.isValid()) {
+        if (error)
+            *error = members.firstError();
         return std::nullopt;
+    }
     return message;
 }
 

@@ -97,7 +97,7 @@ QByteArray encodeCurrentRecord(const CurrentRecord &current)
 
 CurrentRecord readCurrentRecord(ObjectReader &members, const Collection &collection)
 {
-    if (members.has("deleted"_L1) && members.boolean("deleted"_L1))
+    if (members.optionalBoolean("deleted"_L1))
         return {.version = members.integer("version"_L1, 1), .deleted = true};
     const auto [id, version, fields, createdAt, updatedAt] = readResource(members, collection);
     return {id, version, false, fields, createdAt, updatedAt};
@@ -118,13 +118,12 @@ QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)
 Problem readProblem(ObjectReader &members, int status, const Collection &collection)
 {
     Problem problem;
-    const QString name = members.text("code"_L1);
-    const auto code = problemCodeFromName(name);
-    if (!code || members.text("type"_L1) != typePrefix + name)
+    const auto code = problemCodeFromName(members.text("code"_L1));
+    if (!code)
         members.reject("code"_L1, u"is not a Daybook error code"_s);
     problem.code = code.value_or(InternalError);
-    if (status != problem.status() || members.integer("status"_L1) != status)
-        members.reject("status"_L1, u"does not match the error code"_s);
+    if (status != problem.status())
+        members.reject("code"_L1, u"requires the status %1"_s.arg(problem.status()));
     problem.detail = members.optionalText("detail"_L1);
     if (members.has("errors"_L1))
         problem.errors = readErrors(members, "errors"_L1);
@@ -135,7 +134,7 @@ Problem readProblem(ObjectReader &members, int status, const Collection &collect
         ObjectReader current(*object);
         problem.current = readCurrentRecord(current, collection);
         if (!current.isValid())
-            members.reject("current"_L1, u"is not a record"_s);
+            members.reject("current"_L1, u"is not a record: "_s + current.firstError());
     }
     return problem;
 }
@@ -183,25 +182,24 @@ QByteArray encodeProblem(const Problem &problem)
     return writer.object();
 }
 
-std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection)
+std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection,
+                                     QString *error)
 {
-    return decodeResponse(body,
-                          [&](ObjectReader &members) { return readProblem(members, status, collection); });
+    const auto read = [&](ObjectReader &members) { return readProblem(members, status, collection); };
+    return decodeResponse(body, read, error);
 }
 
 std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status)
 {
     static const QRegularExpression codePattern(QRegularExpression::anchoredPattern(u"[A-Z0-9_]{1,64}"_s));
-    return decodeResponse(body, [status](ObjectReader &members) {
+    if (status < 400)
+        return std::nullopt;
+    return decodeResponse(body, [](ObjectReader &members) {
         UnknownProblem problem;
         problem.code = members.text("code"_L1);
-        if (problemCodeFromName(problem.code) || !codePattern.match(problem.code).hasMatch() ||
-            members.text("type"_L1) != typePrefix + problem.code)
+        if (problemCodeFromName(problem.code) || !codePattern.match(problem.code).hasMatch())
             members.reject("code"_L1, u"is not a well-formed new code"_s);
-        if (members.integer("status"_L1, 400, 599) != status)
-            members.reject("status"_L1, u"differs from the HTTP status"_s);
-        problem.detail = members.optionalText("detail"_L1);
-        problem.retryable = members.boolean("retryable"_L1);
+        problem.retryable = members.optionalBoolean("retryable"_L1);
         if (members.has("errors"_L1))
             problem.errors = readErrors(members, "errors"_L1);
         return problem;

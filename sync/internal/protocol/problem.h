@@ -116,22 +116,23 @@ using Decoded = Result<T, Problem>;
 Problem validationFailed(const QList<ValidationError> &errors);
 
 QByteArray encodeProblem(const Problem &problem);
-/// Decodes an error response with the HTTP status \p status.
+/// Decodes an error response with the HTTP status \p status. Only the member `code` is required.
 /// \returns no value if \p body is malformed, its code is unknown, or its code does not match \p status.
 /// Problem::current is decoded as a record of \p collection, and only if \p collection has a name.
-std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection = {});
+/// See decodeResponse() for \p error.
+std::optional<Problem> decodeProblem(const QByteArray &body, int status, const Collection &collection = {},
+                                     QString *error = nullptr);
 
 /// An error response whose code is not in ProblemCode, typically from a newer server.
 struct UnknownProblem
 {
     QString code;
-    QString detail;
     QList<ValidationError> errors;
     bool retryable = false;
 };
 
 /// Decodes an error response with the HTTP status \p status.
-/// \returns no value if the body is malformed or its code is in ProblemCode.
+/// \returns no value if the body is malformed, its code is in ProblemCode, or \p status is below 400.
 std::optional<UnknownProblem> decodeUnknownProblem(const QByteArray &body, int status);
 
 } // namespace daybook

@@ -4,6 +4,7 @@
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/membernames.h"
 #include "sync/internal/protocol/objectreader.h"
+#include "sync/record/fieldsjson.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,8 +22,8 @@ RecordResource readResource(ObjectReader &members, const Collection &collection)
     record.id = members.recordId(member::id);
     record.version = members.integer(member::version, 1);
     record.fields = readFields(members, collection);
-    record.createdAt = members.time("createdAt"_L1).instant;
-    record.updatedAt = members.time("updatedAt"_L1).instant;
+    record.createdAt = members.optionalInstant("createdAt"_L1);
+    record.updatedAt = members.optionalInstant("updatedAt"_L1);
     return record;
 }
 

@@ -5,6 +5,7 @@
 #include "sync/internal/protocol/membernames.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/protocol/recordcodec.h"
+#include "sync/record/fieldsjson.h"
 
 #include <algorithm>
 #include <array>
@@ -91,13 +92,15 @@ QByteArray encodeRecord(const RecordResource &record)
     return writer.object();
 }
 
-std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body)
+std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body,
+                                           QString *error)
 {
-    return decodeResponse(body, [&collection](ObjectReader &members) {
-        if (members.has(member::deleted) && members.boolean(member::deleted))
+    const auto read = [&collection](ObjectReader &members) {
+        if (members.optionalBoolean(member::deleted))
             members.reject(member::deleted, u"must not be true"_s);
         return readResource(members, collection);
-    });
+    };
+    return decodeResponse(body, read, error);
 }
 
 QByteArray encodeReceipt(const Receipt &receipt)
@@ -105,7 +108,8 @@ QByteArray encodeReceipt(const Receipt &receipt)
     JsonWriter writer;
     writer.text(state, completed);
     writer.number(member::status, receipt.status);
-    writer.text(operationType, name(receipt.operationType));
+    if (receipt.operationType)
+        writer.text(operationType, name(*receipt.operationType));
     writer.text(receiptIdMember, receipt.recordId.toString());
     writer.number(member::version, receipt.version);
     writer.time(completedAt, receipt.completedAt);
@@ -113,20 +117,24 @@ QByteArray encodeReceipt(const Receipt &receipt)
     return writer.object();
 }
 
-std::optional<Receipt> decodeReceipt(const QByteArray &body)
+std::optional<Receipt> decodeReceipt(const QByteArray &body, QString *error)
 {
-    return decodeResponse(body, [](ObjectReader &members) {
-        if (members.text(state) != completed)
+    const auto read = [](ObjectReader &members) {
+        if (members.has(state) && members.text(state) != completed)
             members.reject(state, u"has an unknown value"_s);
         Receipt receipt;
         receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
-        receipt.operationType = readOperationType(members);
-        receipt.recordId = members.recordId(receiptIdMember);
-        receipt.version = members.integer(member::version);
-        receipt.completedAt = members.time(completedAt).instant;
-        receipt.responseExpiresAt = members.time(responseExpiresAt).instant;
+        if (members.has(operationType))
+            receipt.operationType = readOperationType(members);
+        if (members.has(receiptIdMember))
+            receipt.recordId = members.recordId(receiptIdMember);
+        if (receipt.status < 400 || members.has(member::version))
+            receipt.version = members.integer(member::version);
+        receipt.completedAt = members.optionalInstant(completedAt);
+        receipt.responseExpiresAt = members.optionalInstant(responseExpiresAt);
         return receipt;
-    });
+    };
+    return decodeResponse(body, read, error);
 }
 
 } // namespace daybook

@@ -42,7 +42,7 @@ struct RecordResource
     RecordId id;
     qint64 version = 0;
     Fields fields;
-    Instant createdAt;
+    Instant createdAt; ///< the times are optional in a response
     Instant updatedAt;
 
     bool operator==(const RecordResource &) const = default;
@@ -50,15 +50,18 @@ struct RecordResource
 
 QByteArray encodeRecord(const RecordResource &record);
 /// Returns no value if \p body is malformed. Does not validate the fields. Like all response decoders, it
-/// ignores unknown members.
-std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body);
+/// ignores unknown members. See decodeResponse() for \p error.
+std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body,
+                                           QString *error = nullptr);
 
 /// The outcome of an operation, as returned by `GET /v1/receipts`.
+///
+/// A response needs only the status and, after a success, the version.
 struct Receipt
 {
     int status = 0;
-    OperationType operationType = OperationType::Create;
-    RecordId recordId;
+    std::optional<OperationType> operationType;
+    RecordId recordId; ///< null if the response omits it
     qint64 version = 0;
     Instant completedAt;
     Instant responseExpiresAt;
@@ -67,6 +70,6 @@ struct Receipt
 };
 
 QByteArray encodeReceipt(const Receipt &receipt);
-std::optional<Receipt> decodeReceipt(const QByteArray &body);
+std::optional<Receipt> decodeReceipt(const QByteArray &body, QString *error = nullptr);
 
 } // namespace daybook

@@ -2,6 +2,7 @@
 
 #include "sync/core/result.h"
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/sql/connection.h"

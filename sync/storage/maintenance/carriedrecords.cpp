@@ -1,5 +1,6 @@
 #include "sync/storage/maintenance/carriedrecords.h"
 
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/queue/payload.h"
 #include "sync/storage/sql/connection.h"

@@ -1,6 +1,7 @@
 #include "sync/storage/maintenance/secureerase.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/mutations/failedoperations.h"

@@ -3,6 +3,7 @@
 #include "sync/internal/logging.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/testhooks/failpoint.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/mutations/failedoperations.h"
 #include "sync/storage/mutations/reconciler.h"
 #include "sync/storage/mutations/rollbackrepair.h"
@@ -26,6 +27,13 @@ Record toSyncedRecord(const RemoteRecord &remote)
 {
     return {remote.collection,          remote.id, remote.server.fields, false, remote.server,
             deriveSyncStatus({}, false)};
+}
+
+/// Returns true if the collection \p name belongs to another application or version. A server may ignore the
+/// parameter `collections`.
+bool isForeignCollection(const Schema &schema, const QString &name)
+{
+    return !name.isEmpty() && !schema.find(name);
 }
 
 /// Returns true if a conflict or lost deletion needs no resolution because another device has sent the same
@@ -129,7 +137,7 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
         stored = page.records.value(remote.id);
     }
     const bool isIdTaken = stored && stored->collection.name != remote.collection.name;
-    if (isIdTaken && remote.server.deleted)
+    if (remote.server.deleted && (isIdTaken || isForeignCollection(m_context.schema, remote.collection.name)))
         return false;
     if (isIdTaken || !remote.error.isEmpty()) {
         TRY(setAside(transaction, remote,
@@ -229,9 +237,12 @@ Result<void> ChangeApplier::checkCanceledCreate(Transaction &transaction, const 
 
 Result<void> ChangeApplier::setAside(Transaction &, const RemoteRecord &remote, const QString &reason)
 {
-    qCWarning(lcStore) << "ignoring the invalid record" << remote.id.toString()
-                       << "from the server:" << reason;
-    const QVariant rejectedFields = remote.collection.check(remote.server.fields)
+    const bool isForeign = isForeignCollection(m_context.schema, remote.collection.name);
+    if (!isForeign)
+        qCWarning(lcStore) << "ignoring the invalid record" << remote.id.toString()
+                           << "from the server:" << reason;
+    // The fields let recheckInvalidRecords() notice that an update of the application accepts the record.
+    const QVariant rejectedFields = !isForeign && remote.collection.check(remote.server.fields)
                                         ? QVariant()
                                         : QString::fromUtf8(encodeFields(remote.server.fields));
     return execute(*m_context.connection,
@@ -282,10 +293,14 @@ Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const
     const auto read = [](const Statement &row) -> Result<InvalidRecord> {
         return InvalidRecord{row.text(0), row.id<RecordId>(1), row.number(2), row.text(3)};
     };
-    return selectAll(*m_context.connection,
-                     u"SELECT collection, local_id, version, detail FROM invalid_records "
-                     "WHERE account_id = ? ORDER BY local_id"_s,
-                     read, m_context.account.id);
+    TRY_ASSIGN(auto records, selectAll(*m_context.connection,
+                                       u"SELECT collection, local_id, version, detail FROM invalid_records "
+                                       "WHERE account_id = ? ORDER BY local_id"_s,
+                                       read, m_context.account.id));
+    records.removeIf([this](const InvalidRecord &record) {
+        return isForeignCollection(m_context.schema, record.collection);
+    });
+    return records;
 }
 
 /// Updates the local state and the queue after \p server has replaced the server state of \p previous.

@@ -3,6 +3,7 @@
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/testhooks/failpoint.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/queue/payload.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/transaction.h"

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/record/record.h"
+#include "sync/record/recordchange.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/tables/storecontext.h"
 

@@ -3,6 +3,7 @@
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/problem.h"
 #include "sync/internal/testhooks/failpoint.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
 #include "sync/storage/mutations/operationleases.h"
 #include "sync/storage/queue/acknowledgmentgroup.h"

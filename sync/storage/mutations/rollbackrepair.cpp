@@ -1,6 +1,7 @@
 #include "sync/storage/mutations/rollbackrepair.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
 #include "sync/storage/mutations/operationleases.h"
 #include "sync/storage/queue/coalescing.h"

@@ -40,7 +40,7 @@ struct AttemptOutcome
     AttemptResult result = AttemptResult::Unknown;
     int httpStatus = 0;
     QString errorCode;   ///< also stored as the operation's last error if the attempt failed
-    QString errorDetail; ///< may be displayed; never contains user data
+    QString errorDetail; ///< may be displayed; only the server's explanation can contain user data
     bool replayed = false;
     bool countsTowardBackoff = true;
     std::optional<int> receiptStatus{}; ///< the operation's original HTTP status, if a receipt confirmed it

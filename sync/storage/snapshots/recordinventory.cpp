@@ -1,6 +1,7 @@
 #include "sync/storage/snapshots/recordinventory.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/history/recorddetails.h"
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"

@@ -1,6 +1,7 @@
 #include "sync/storage/tables/recordtable.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"

@@ -1,6 +1,7 @@
 #include "sync/storage/tables/revisionlog.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"

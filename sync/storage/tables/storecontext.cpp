@@ -166,6 +166,10 @@ Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &rec
 Result<Record> StoreContext::completeRecord(Record record) const
 {
     record.account = account.id;
+    if (record.sync.state == SyncState::NeedsAttention) {
+        TRY_ASSIGN(const auto unfinished, queue.unfinishedOperations(record.id));
+        record.rejectionReason = unfinished.value(0).lastErrorDetail;
+    }
     if (record.sync.state != SyncState::Conflict)
         return record;
     TRY_ASSIGN(const auto conflict, conflictOf(record));

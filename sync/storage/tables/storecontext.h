@@ -63,7 +63,7 @@ struct StoreContext
     Result<QList<Operation>> operationsOf(const RecordId &id) const;
     /// Returns the conflict of \p record, or no value if it has none.
     Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;
-    /// Returns \p record with Record::conflictingFields and Record::account, which readRecord() omits.
+    /// Returns \p record with its conflicting fields, rejection reason and account, which readRecord() omits.
     Result<Record> completeRecord(Record record) const;
 
     /// Returns a consistent snapshot of a record with its operations, attempts and revisions. Fails with

@@ -105,9 +105,11 @@ private Q_SLOTS:
     void pushIsOneCommitPerBatch()
     {
         constexpr int batchCount = 20;
-        addEntries(client(), batchCount * maximumBatchOperations + 1);
+        constexpr int addedCount = (batchCount + 1) * maximumBatchOperations + 1;
+        addEntries(client(), addedCount);
         start(client());
-        client().transport->respondToLast(forward(client().transport->lastRequest())); // The probe.
+        for (int i = 0; i < 2; ++i) // The probe and the first batch are sent alone.
+            client().transport->respondToLast(forward(client().transport->lastRequest()));
         resetCosts();
         client().serve();
         QCOMPARE(client().summary().unfinished(), 0);
@@ -127,7 +129,7 @@ private Q_SLOTS:
         resetCosts();
         newDevice.serve();
         const qsizetype entryCount = newDevice.store->entryIds().value().size();
-        QCOMPARE(entryCount, batchCount * maximumBatchOperations + 1);
+        QCOMPARE(entryCount, addedCount);
         const Cost downloadCost = CostMeter::take(CostMeter::Client);
         VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 0.01, 0.12);
         QCOMPARE(downloadCost.commits, 3); // One for each page.

@@ -603,4 +603,5 @@ DAYBOOK_TEST(TestTracker)
 
 } // namespace daybook::tst_tracker
 
+#include "sync/record/fieldsjson.h"
 #include "tst_tracker.moc"

@@ -138,6 +138,10 @@ private Q_SLOTS:
     void classifiesReceipt();
     void classifyFailureNeverAcknowledges();
     void errorDetailListsMembersAndIsTruncated();
+    void rejectionHasReason_data();
+    void rejectionHasReason();
+    void namesViolatedRule_data();
+    void namesViolatedRule();
 
 private:
     static void addRow(const char *name, OperationType type, const TransportReply &reply,
@@ -185,7 +189,7 @@ void TestResponseClassifier::addSuccessRows()
            serverReply(204, {}, {{"ETag", "\"4\""}, {"Idempotent-Replayed", "true"}}),
            acknowledged(4, true, true));
     addRow("204 without Idempotent-Replayed", deletion, serverReply(204, {}, {{"ETag", "\"4\""}}),
-           unexpected);
+           acknowledged(4, true));
     addRow("204 without ETag", deletion, serverReply(204, {}, first), unexpected);
     for (const char *tag : {"\"x\"", "4", "W/4", "\"\"", "\"-4\"", "\"0\"", "\"4.0\"", "\"04\""}) {
         addRow(qPrintable(QStringLiteral("204 with ETag %1").arg(QLatin1StringView(tag))), deletion,
@@ -339,6 +343,15 @@ void TestResponseClassifier::addRejectionRows()
            sessionExpired(ProblemCode::Unauthenticated));
     addRow("403 account", create, problemReply(403, "ACCOUNT_MISMATCH"),
            {Kind::AccountMismatch, AttemptResult::Rejected, code(ProblemCode::AccountMismatch), false});
+    addRow("bare 401", update, serverReply(401), sessionExpired(ProblemCode::Unauthenticated));
+    addRow("bare 403", update, serverReply(403), unexpected);
+    addRow("bare 404", update, serverReply(404), unexpected);
+    addRow("bare 404", deletion, serverReply(404), unexpected);
+    addRow("bare 410", deletion, serverReply(410), unexpected);
+    addRow("404 with only a code", deletion, serverReply(404, R"({"code":"ENTRY_NOT_FOUND"})"),
+           alreadyDeleted(4));
+    addRow("400 with the code of another status", deletion, serverReply(400, R"({"code":"ENTRY_NOT_FOUND"})"),
+           rejected(ProblemCode::ValidationFailed));
     addRow("424", update, problemReply(424, "DEPENDENCY_FAILED"),
            {Kind::DependencyFailed, AttemptResult::Deferred, code(ProblemCode::DependencyFailed), false});
     for (const ProblemCode problem :
@@ -435,6 +448,11 @@ void TestResponseClassifier::classifiesReceipt_data()
     addRow("unknown", update, problemReply(404, "OPERATION_UNKNOWN"),
            {Kind::Rejected, AttemptResult::NotExecuted, code(ProblemCode::OperationUnknown)});
     addRow("proxy 404", update, foreignReply(404, "<html>"), unexpected);
+    addRow("bare 404", update, serverReply(404), unexpected);
+    addRow("bare 400", update, serverReply(400), unexpected);
+    addRow("minimal", update, serverReply(200, R"({"status":200,"version":4})"), acknowledged(4));
+    addRow("minimal rejection", update, serverReply(200, R"({"status":412})"), notExecuted);
+    addRow("no version", update, serverReply(200, R"({"status":200})"), unexpected);
     addRow("receipt request rejected", update, problemReply(403, "FORBIDDEN"),
            {Kind::ServerError, AttemptResult::Rejected, code(ProblemCode::Forbidden)});
     addRow("401", update, problemReply(401, "TOKEN_EXPIRED"), sessionExpired(ProblemCode::TokenExpired));
@@ -473,6 +491,85 @@ void TestResponseClassifier::errorDetailListsMembersAndIsTruncated()
     QCOMPARE(detailOf(), QStringLiteral("not acceptable; /value: too large"));
     problem.detail = QString(10'000, QLatin1Char('x'));
     QCOMPARE(detailOf().size(), 500);
+}
+
+void TestResponseClassifier::rejectionHasReason_data()
+{
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<QString>("reason");
+    const auto row = [](const char *name, const QByteArray &body, const char *reason) {
+        QTest::newRow(name) << body << QString::fromLatin1(reason);
+    };
+    row("detail", R"({"title":"Bad Request","detail":"too long"})", "too long");
+    row("message", R"({"error":"Bad Request","message":"too long"})", "too long");
+    row("error", R"({"error":"too long"})", "too long");
+    row("title", R"({"title":"too long"})", "too long");
+    row("nested", R"({"error":{"code":7,"message":"too long"}})", "too long");
+    row("list", R"({"detail":[{"msg":"too long","input":"secret"},{"msg":"too late"}]})",
+        "too long; too late");
+    row("own code", R"({"code":"TOO_LONG","message":"too long"})", "too long");
+    row("known code", R"({"code":"VALIDATION_FAILED","message":"too long"})", "too long");
+    row("JSON string", R"("too long")", "too long");
+    row("plain text", "must be\n< 100\n", "must be < 100");
+    row("empty", "", "");
+    row("HTML", "<!doctype html><h1>Bad Request</h1>", "");
+    row("HTML in JSON", R"({"message":"<b>No</b>"})", "");
+    row("truncated JSON", R"({"message":"too)", "");
+    row("long text", QByteArray(501, 'x'), "");
+}
+
+void TestResponseClassifier::rejectionHasReason()
+{
+    QFETCH(const QByteArray, body);
+    const Operation operation = makeTestOperation(create);
+    for (const int status : {400, 422}) {
+        const ClassifiedResponse response = classifyResponse(operation, serverReply(status, body), now);
+        QCOMPARE(response.kind, Kind::Rejected);
+        QTEST(response.outcome.errorDetail, "reason");
+        QCOMPARE(classifyResponse(operation, foreignReply(status, body), now).kind, Kind::Unexpected);
+    }
+}
+
+void TestResponseClassifier::namesViolatedRule_data()
+{
+    QTest::addColumn<Operation>("operation");
+    QTest::addColumn<TransportReply>("reply");
+    QTest::addColumn<QString>("detail");
+    const auto row = [](const Operation &operation, const TransportReply &reply, const char *rule,
+                        const char *reason) {
+        const QString detail =
+            QString::asprintf("HTTP %d violates the rule \"%s\": %s", reply.status, rule, reason);
+        QTest::newRow(qPrintable(detail)) << operation << reply << detail;
+    };
+    const Operation edit = makeTestOperation(update);
+    const Headers tag{{"ETag", "\"4\""}};
+    row(edit, foreignReply(401, {}), "protocol-header",
+        "the header Daybook-Protocol is missing, so the response may be from a proxy");
+    row(edit, serverReply(200, entryBody(entryId, 4)), "versions", "the ETag is missing");
+    row(edit, entryReply(200, 4, "4"), "versions", "the ETag is not a version in double quotes");
+    row(edit, entryReply(200, 4, "\"5\""), "versions", "the ETag differs from the version in the body");
+    row(edit, entryReply(200, 3, "\"3\""), "versions", "the version 3 is not greater than 3");
+    row(edit, entryReply(201, 4, "\"4\""), "record-response", "an update requires the status 200");
+    row(edit, serverReply(200, entryBody(otherId, 4), tag), "record-response", "the record has another id");
+    row(edit, serverReply(200, "{}", tag), "record-response", "/id is required");
+    row(edit, serverReply(404), "error-format", "the body is not valid JSON");
+    row(edit, serverReply(404, "{}"), "error-format", "/code is required");
+    row(edit, problemReply(409, "VERSION_CONFLICT"), "error-format", "/code requires the status 412");
+    row(edit, problemReply(412, "VERSION_CONFLICT"), "stale-version", "/current is required");
+    row(makeTestOperation(create), problemReply(409, "CLIENT_ENTRY_ID_TAKEN"), "existing-id",
+        "/current is required");
+    Operation canceled = edit;
+    canceled.cancelRequested = true;
+    row(canceled, serverReply(200, "{}"), "cancellation", "/status is required");
+    row(canceled, problemReply(404, "NOT_FOUND"), "cancellation",
+        "/v1/receipts must respond with a receipt or with 404 OPERATION_UNKNOWN");
+}
+
+void TestResponseClassifier::namesViolatedRule()
+{
+    QFETCH(const Operation, operation);
+    QFETCH(const TransportReply, reply);
+    QTEST(classifyResponse(operation, reply, now).outcome.errorDetail, "detail");
 }
 
 DAYBOOK_TEST(TestResponseClassifier)

@@ -161,11 +161,7 @@ private Q_SLOTS:
         row("base version", deletion, success({.status = 204, .version = baseVersion}));
         row("201", update, success({.status = 201}));
 
-        QList<EntryFields> changed(4, sentFields());
-        changed[0].values = {};
-        changed[1].recordedAt = OffsetDateTime{now + 1ms, 9h};
-        changed[2].trackerId = otherId;
-        changed[3].note.clear();
+        const Fields invalid = withField(sentFields(), "note", true);
         TransportReply deleted = success({});
         deleted.body.insert(1, "\"deleted\":true,");
         for (const OperationType type : {create, update}) {
@@ -173,11 +169,8 @@ private Q_SLOTS:
             row("other entry", type, success({.id = otherId}));
             row("deleted", type, deleted);
             row("blank but not replayed", type, success({.fields = {}}));
-            for (int i = 0; i < changed.size(); ++i) {
-                row("field " + QByteArray::number(i), type, success({.fields = changed[i]}));
-                row("replayed field " + QByteArray::number(i), type,
-                    success({.fields = changed[i], .isReplay = true}));
-            }
+            row("wrong type", type, success({.fields = invalid}));
+            row("replayed wrong type", type, success({.fields = invalid, .isReplay = true}));
         }
         row("410 with a live entry", deletion, rejection(ProblemCode::EntryDeleted, 4, false));
         row("404 with a live entry", deletion, rejection(ProblemCode::EntryNotFound, 4, false));
@@ -214,8 +207,8 @@ private Q_SLOTS:
         QTest::newRow("same label") << labeled << success({.fields = labeledFields("fasting")})
                                     << Kind::Acknowledged;
         QTest::newRow("other label") << labeled << success({.fields = labeledFields("late")})
-                                     << Kind::Unexpected;
-        QTest::newRow("label dropped") << labeled << success({}) << Kind::Unexpected;
+                                     << Kind::Acknowledged;
+        QTest::newRow("label dropped") << labeled << success({}) << Kind::Acknowledged;
         const Fields fields = fullTaskFields(QStringLiteral("Shop"));
         const Operation task = operationFor(taskCollection(), update, fields);
         const auto taskReply = [](const Fields &content, const char *replayed) {
@@ -224,12 +217,14 @@ private Q_SLOTS:
         };
         QTest::newRow("same task") << task << taskReply(fields, "false") << Kind::Acknowledged;
         QTest::newRow("other task") << task << taskReply(withField(fields, "tags"), "true")
-                                    << Kind::Unexpected;
+                                    << Kind::Acknowledged;
+        QTest::newRow("required field dropped")
+            << task << taskReply(withField(fields, "title"), "false") << Kind::Unexpected;
         QTest::newRow("erased task") << task << taskReply({}, "true") << Kind::Acknowledged;
         QTest::newRow("empty task") << task << taskReply({}, "false") << Kind::Unexpected;
 
         QTest::newRow("label added") << sentOperation(update) << success({.fields = labeledFields("fasting")})
-                                     << Kind::Unexpected;
+                                     << Kind::Acknowledged;
     }
     void comparesReturnedFields()
     {
@@ -280,8 +275,9 @@ private Q_SLOTS:
         addRow("Retry-After", update, problemReply(403, "LOCKED", {{"Retry-After", "5"}}), Kind::Throttled);
         addRow("200", update, unknownError(200, false), Kind::Unexpected);
         addRow("other status in the body", update, serverReply(400, unknownError(422, false).body),
-               Kind::Unexpected);
-        addRow("malformed code", update, problemReply(422, "<b>"), Kind::Unexpected);
+               Kind::Rejected);
+        addRow("malformed code", update, problemReply(422, "<b>"), Kind::Rejected);
+        addRow("403 with a malformed code", update, problemReply(403, "<b>"), Kind::Unexpected);
     }
     void classifiesUnknownErrorCode() { verifyClassification(); }
 

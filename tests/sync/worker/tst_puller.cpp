@@ -60,7 +60,7 @@ private Q_SLOTS:
         QTest::newRow("wrong type") << QByteArray("\"number\":0") << QByteArray("\"number\":\"zero\"");
         QTest::newRow("field too long")
             << QByteArray("\"date\"") << "\"label\":\"" + QByteArray(65, 'x') + "\",\"date\"";
-        QTest::newRow("unknown collection") << QByteArray("entries") << QByteArray("x");
+        QTest::newRow("no collection") << QByteArray("\"collection\"") << QByteArray("\"other\"");
         QTest::newRow("no id") << QByteArray("\"id\"") << QByteArray("\"other\"");
     }
 

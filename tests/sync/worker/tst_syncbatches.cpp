@@ -113,7 +113,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("code");
         QTest::newRow("413") << 413 << QByteArray("PAYLOAD_TOO_LARGE");
         QTest::newRow("422") << 422 << QByteArray("VALIDATION_FAILED");
-        QTest::newRow("server without batches") << 404 << QByteArray("NOT_FOUND");
+        QTest::newRow("400") << 400 << QByteArray("MALFORMED_JSON");
     }
 
     /// The batch is halved down to single requests, which identify the invalid operation.
@@ -127,8 +127,7 @@ private Q_SLOTS:
         };
         const auto rejection = [&] { return problemReply(status, code.constData()); };
         m_respondToBatch = [&](const TransportRequest &batch) {
-            return containsInvalidEntry(batch) || status == 404 ? rejection()
-                                                                : batchReply(batch, m_respondToOperation);
+            return containsInvalidEntry(batch) ? rejection() : batchReply(batch, m_respondToOperation);
         };
         m_respondToOperation = [&](const TransportRequest &request) {
             return containsInvalidEntry(request) ? rejection() : fixture().server.handleCreate(request);
@@ -289,15 +288,16 @@ private Q_SLOTS:
 
     void stopsBatchingWhileQueueDrains()
     {
-        fixture().addEntries(611);
+        fixture().addEntries(711);
         start();
         m_respondToBatch = [this](const TransportRequest &batch) {
-            fixture().transport->isBatchingEnabled = false;
+            fixture().transport->isBatchingEnabled =
+                m_requestSizes.size() <= 2; // The first batch is sent alone.
             return batchReply(batch, m_respondToOperation);
         };
         fixture().serve();
         const QList<qsizetype> inFlightBatches(6, 100); // Already in flight when batching stops.
-        QCOMPARE(m_requestSizes, QList<qsizetype>{1} + inFlightBatches + QList<qsizetype>(10, 1));
+        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 100}) + inFlightBatches + QList<qsizetype>(10, 1));
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
 

@@ -2,7 +2,7 @@
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/texts/attempttext.h"
 #include "sync/internal/texts/timetext.h"
-#include "sync/widgets/syncbadgedelegate.h"
+#include "sync/widgets/syncbadge.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"

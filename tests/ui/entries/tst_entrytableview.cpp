@@ -2,7 +2,7 @@
 
 #include "models/items/entrytablemodel.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/widgets/syncbadgedelegate.h"
+#include "sync/widgets/syncbadge.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"

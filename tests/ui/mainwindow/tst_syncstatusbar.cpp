@@ -285,4 +285,5 @@ DAYBOOK_TEST(TestSyncStatusBar)
 
 } // namespace daybook::tst_syncstatusbar
 
+#include "sync/widgets/syncbadge.h"
 #include "tst_syncstatusbar.moc"

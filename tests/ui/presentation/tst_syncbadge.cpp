@@ -397,4 +397,5 @@ DAYBOOK_TEST(TestSyncBadge)
 
 } // namespace daybook::tst_syncbadge
 
+#include "sync/widgets/syncbadge.h"
 #include "tst_syncbadge.moc"

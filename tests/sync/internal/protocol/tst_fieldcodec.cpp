@@ -134,4 +134,5 @@ DAYBOOK_TEST(TestFieldCodec)
 
 } // namespace daybook::tst_fieldcodec
 
+#include "sync/record/fieldsjson.h"
 #include "tst_fieldcodec.moc"

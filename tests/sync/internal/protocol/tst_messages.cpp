@@ -303,7 +303,6 @@ void TestMessages::rejectsInvalidEntryResponses_data()
     row("-0.25", "\"-0.25\"");
     row("-0.25", "1e15");
     row("2026-01-13T09:10:00.500+09:00", "2026-01-13T09:10:00.500");
-    row("2026-01-13T00:10:01Z", "then");
     row(R"("category":"weight")", R"("category":1)");
     row("weight", R"(\u0000)");
     row("}", "} ,");
@@ -352,7 +351,7 @@ void TestMessages::rejectsInvalidReceipts_data()
     row("CREATE_ENTRY", "MOVE_ENTRY");
     row("CREATE_ENTRY", "create_entry");
     row(R"("version":1)", R"("version":-1)");
-    row("2026-02-12T00:10:01Z", "");
+    row(R"("version":1)", R"("other":1)");
 }
 
 void TestMessages::rejectsInvalidReceipts()

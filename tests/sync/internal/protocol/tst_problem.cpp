@@ -92,6 +92,7 @@ private Q_SLOTS:
     void roundTrips_data();
     void roundTrips();
     void ignoresUnknownMembers();
+    void requiresOnlyCode();
     void rejectsMalformedProblem_data();
     void rejectsMalformedProblem();
 };
@@ -188,6 +189,13 @@ void TestProblem::ignoresUnknownMembers()
     QCOMPARE(problem, std::optional(Problem{.code = ProblemCode::RateLimited}));
 }
 
+void TestProblem::requiresOnlyCode()
+{
+    for (const char *body :
+         {R"({"code":"RATE_LIMITED"})", R"({"code":"RATE_LIMITED","type":"about:blank","status":"error"})"})
+        QCOMPARE(decodeProblem(body, 429), std::optional(Problem{.code = ProblemCode::RateLimited}));
+}
+
 void TestProblem::rejectsMalformedProblem_data()
 {
     QTest::addColumn<QByteArray>("body");
@@ -199,13 +207,9 @@ void TestProblem::rejectsMalformedProblem_data()
     row("unrelated JSON", R"({"error":"no"})");
     row("array", "[]");
     row("unknown code", R"({"type":"urn:daybook:problem:NEW","code":"NEW","status":412})");
-    row("wrong type", R"({"type":"about:blank","code":"VERSION_CONFLICT","status":412})");
-    row("no type", R"({"code":"VERSION_CONFLICT","status":412})");
     row("no code", R"({"type":"urn:daybook:problem:VERSION_CONFLICT","status":412})");
     row("status of another code",
         R"({"type":"urn:daybook:problem:ENTRY_DELETED","code":"ENTRY_DELETED","status":412})");
-    row("status in the body differs",
-        R"({"type":"urn:daybook:problem:VERSION_CONFLICT","code":"VERSION_CONFLICT","status":400})");
     row("truncated", start);
     row("duplicate status", start + R"(,"status":412})");
     row("detail is a number", start + R"(,"detail":1})");

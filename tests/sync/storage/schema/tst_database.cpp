@@ -331,4 +331,5 @@ DAYBOOK_TEST(TestDatabase)
 
 } // namespace daybook::tst_database
 
+#include "sync/record/fieldsjson.h"
 #include "tst_database.moc"
