@@ -220,7 +220,7 @@ Result<void> DatabaseInternals::openStore(const DatabaseHandle &handle)
 
 bool DatabaseInternals::isOpen() const { return d->store != nullptr; }
 
-RecordStore &Database::store() const
+RecordStore &DatabaseInternals::store() const
 {
     if (!d->store)
         qFatal("DatabaseInternals::store() was called before open() succeeded");
@@ -238,7 +238,7 @@ Result<void> DatabaseInternals::reload()
 
 void DatabaseInternals::reloadRecords() { d->reloadRecords(AttemptTrigger::NewOperation); }
 
-AccountManager &Database::accounts() const { return d->accounts; }
+AccountManager &DatabaseInternals::accounts() const { return d->accounts; }
 
 Account DatabaseInternals::account() const { return d->shownAccount(); }
 

@@ -6,6 +6,7 @@
 #include "models/tracker/unusualvalue.h"
 
 #include <DaybookSync/AbstractRecordModel>
+#include <DaybookSync/RecordSource>
 
 #include <QSet>
 

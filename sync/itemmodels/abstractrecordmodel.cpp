@@ -171,7 +171,12 @@ void AbstractRecordModel::setIds(const QList<RecordId> &ids)
     d->scheduleScan();
 }
 
-void AbstractRecordModel::emitRowsChanged(int first, int last, const QHash<RecordId, Record> &)
+void AbstractRecordModel::emitRecordsChanged(int first, int last, const QHash<RecordId, Record> &)
+{
+    emitRowsChanged(first, last);
+}
+
+void AbstractRecordModel::emitRowsChanged(int first, int last)
 {
     if (first <= last)
         Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1));
@@ -214,9 +219,9 @@ void AbstractRecordModel::reloadRecords(const QList<RecordId> &ids)
         return;
     if (ids.size() == 1) {
         if (const int row = rowOf(ids.first()); row >= 0)
-            emitRowsChanged(row, row, previous);
+            emitRecordsChanged(row, row, previous);
     } else if (!cachedIds.isEmpty() || d->hasEvicted) {
-        emitRowsChanged(0, rowCount() - 1, previous);
+        emitRecordsChanged(0, rowCount() - 1, previous);
     }
     d->scheduleScan();
 }
@@ -332,7 +337,7 @@ void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::opti
         q.endMoveRows();
     }
     if (from >= 0 && to >= 0)
-        q.emitRowsChanged(to, to, previous);
+        q.emitRecordsChanged(to, to, previous);
 }
 
 /// Returns the row that \p record should have. \p currentRow is -1 if it has no row.
@@ -416,7 +421,7 @@ void AbstractRecordModel::Private::finishScan()
     if (std::exchange(isCacheStale, false)) {
         const Records previous = cachedRecords(cache.keys());
         cache.clear();
-        q.emitRowsChanged(0, q.rowCount() - 1, previous);
+        q.emitRecordsChanged(0, q.rowCount() - 1, previous);
     }
     Q_EMIT q.loaded();
 }

@@ -77,9 +77,11 @@ protected:
     /// Replaces the list of rows with \p ids immediately. The next scan removes an id that the query does not
     /// select, unless keptRecords() contains it.
     void setIds(const QList<RecordId> &ids);
-    /// Emits dataChanged() for the rows from \p first to \p last. \p previous has the records that were
-    /// cached for these rows before the change.
-    virtual void emitRowsChanged(int first, int last, const QHash<RecordId, Record> &previous);
+    /// Emits dataChanged() for the rows from \p first to \p last. Does nothing if the range is empty.
+    void emitRowsChanged(int first, int last);
+    /// Reports that the records in these rows may have changed. \p previous has the records that were cached
+    /// before the change. The default calls emitRowsChanged().
+    virtual void emitRecordsChanged(int first, int last, const QHash<RecordId, Record> &previous);
     /// Returns the last known state of the records that keep their rows even if the query no longer selects
     /// them. The model shows that state if the source lacks the record.
     virtual QHash<RecordId, Record> keptRecords() const;

@@ -316,17 +316,17 @@ void RecordModel::revert()
 }
 
 /// Qt's editors and QML's bindings discard their input for each reported cell or role, even if it is equal.
-void RecordModel::emitRowsChanged(int first, int last, const QHash<RecordId, Record> &previous)
+void RecordModel::emitRecordsChanged(int first, int last, const QHash<RecordId, Record> &previous)
 {
     if (first == last && previous.contains(ids().value(first)))
         return d->emitRecordChanged(first, previous.value(ids().value(first)));
     const QList<int> rows = first < last ? rowsOf({previous.keyBegin(), previous.keyEnd()}) : QList<int>();
     for (const int row : rows) {
-        AbstractRecordModel::emitRowsChanged(first, std::min(row, rowCount()) - 1, {});
+        emitRowsChanged(first, std::min(row, rowCount()) - 1);
         d->emitRecordChanged(row, previous.value(ids().value(row)));
         first = row + 1;
     }
-    AbstractRecordModel::emitRowsChanged(first, std::min(last, rowCount() - 1), {});
+    emitRowsChanged(first, std::min(last, rowCount() - 1));
 }
 
 /// Removing a row would close its editor, and the user's next keys would go to a neighbor.

@@ -87,7 +87,7 @@ Q_SIGNALS:
 
 protected:
     /// \cond
-    void emitRowsChanged(int first, int last, const QHash<RecordId, Record> &previous) override;
+    void emitRecordsChanged(int first, int last, const QHash<RecordId, Record> &previous) override;
     QHash<RecordId, Record> keptRecords() const override;
     /// \endcond
 

@@ -28,7 +28,8 @@ QueueView::QueueView(const Clock &clock, QWidget *parent)
       m_discardButton(
           createIconButton("discard"_L1, tr("Discard…"),
                            tr("Discard all unsynced changes of the selected operation’s record"))),
-      m_table(new InspectorTable(m_model, tr("No operations"), this))
+      m_table(new InspectorTable(m_model, tr("No operations"), this)),
+      m_error(createElidedLabel(u"queueErrorLabel"_s))
 {
     setupUi();
     updateButtons();
@@ -49,6 +50,7 @@ QueueView::QueueView(const Clock &clock, QWidget *parent)
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &QueueView::updateButtons);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueueView::updateError);
     connect(m_table, &InspectorTable::rowSelected, this, [this](int row) {
         m_model.setRelatedIds({});
         Q_EMIT operationSelected(m_model.operationAt(row));
@@ -99,6 +101,8 @@ void QueueView::setupUi()
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(row);
     column->addWidget(m_table);
+    column->addWidget(m_error);
+    m_error->hide();
     setFocusProxy(m_table);
     setTabOrder(m_discardButton, m_table);
 }
@@ -110,6 +114,13 @@ void QueueView::setOperations(const QList<Operation> &operations, bool hasMore)
     if (std::exchange(m_isRecordRequested, false))
         m_table->scrollToRelated();
     updateButtons();
+    updateError();
+}
+
+void QueueView::setServiceError(const QString &detail)
+{
+    m_serviceError = detail;
+    updateError();
 }
 
 void QueueView::setSummary(const QueueSummary &summary)
@@ -137,6 +148,7 @@ void QueueView::reset()
 {
     m_stateFilter->setCurrentIndex(0);
     m_request = {};
+    m_serviceError.clear();
     setOperations({}, false);
 }
 
@@ -153,6 +165,17 @@ void QueueView::updateButtons()
     const OperationState state = operation ? operation->state : Done;
     m_retryButton->setEnabled(state == Pending || state == RetryWaiting || state == PermanentFailed);
     m_discardButton->setEnabled(isUnfinished(state) && state != Conflict && !operation->cancelRequested);
+}
+
+void QueueView::updateError()
+{
+    const auto operation = selectedOperation();
+    const bool hasOwnError =
+        operation && isUnfinished(operation->state) && !operation->lastErrorDetail.isEmpty();
+    const QString detail = hasOwnError ? operation->lastErrorDetail : m_serviceError;
+    m_error->setText(detail);
+    m_error->setToolTip(plainToolTip(detail));
+    m_error->setVisible(!detail.isEmpty());
 }
 
 } // namespace daybook

@@ -37,6 +37,8 @@ public:
     /// Replaces the rows. If \p hasMore is true, scrolling to the end requests another page.
     void setOperations(const QList<Operation> &operations, bool hasMore);
     void setSummary(const QueueSummary &summary);
+    /// Shows \p detail, the error of the latest request, unless the selected operation has an error.
+    void setServiceError(const QString &detail);
     /// Highlights the operations that refer to \p ids, and requests all operations of \p record.
     void highlight(const QSet<QUuid> &ids, const std::optional<RecordId> &record);
     /// Removes the operations, the filter and the selection of the previous account.
@@ -52,6 +54,7 @@ private:
     void setupUi();
     std::optional<Operation> selectedOperation() const;
     void updateButtons();
+    void updateError();
 
     QueueModel m_model;
     QueueRequest m_request;
@@ -60,6 +63,8 @@ private:
     QPushButton *m_retryButton;
     QPushButton *m_discardButton;
     InspectorTable *m_table;
+    QLabel *m_error;
+    QString m_serviceError;
     bool m_hasMore = false;
     /// True if the next setOperations() must scroll to the highlighted record.
     bool m_isRecordRequested = false;

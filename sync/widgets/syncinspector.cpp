@@ -280,6 +280,7 @@ void SyncInspector::Private::load()
         return;
     updateControls();
     traffic->setExchanges(database->internals().traffic());
+    queue->setServiceError(database->syncError());
     scheduler.run([handle = database->handle(),
                    request = queue->request()](const Progress &) { return readQueuePage(handle, request); },
                   [this](const Result<QueuePage> &page) {

@@ -15,6 +15,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLabel>
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
@@ -105,6 +106,19 @@ private Q_SLOTS:
         queueTable().setCurrentIndex(queue().index(0, 0));
         WindowDriver::click(window(), "retryOperationButton");
         WAIT_COMPARE(session().store().record(entry)->sync.state, SyncState::Synced);
+    }
+
+    void namesViolatedRule()
+    {
+        pause();
+        add(u"first"_s);
+        WAIT_COMPARE(queue().rowCount(), 1);
+        queueTable().setCurrentIndex(queue().index(0, 0));
+        addFault(u"html,times=1"_s);
+        driver().trigger("stepSyncAction");
+        const auto *error = window().inspector().findChild<QLabel *>(u"queueErrorLabel"_s);
+        WAIT_VERIFY(error->text().startsWith(u"HTTP 200 violates the rule \"protocol-header\""));
+        QVERIFY(!error->isHidden());
     }
 
     void loadsLongQueueByPage()

@@ -26,6 +26,8 @@ SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fall
     if (code == clientcode::certificateUntrusted || code == clientcode::certificateChanged)
         description.advice = QCoreApplication::translate(
             "ProblemText", "To resume syncing, review the server certificate in the Account menu.");
+    if (code == clientcode::unexpectedReply && !viewState.service.lastErrorDetail.isEmpty())
+        description.advice += QStringLiteral(" (%1)").arg(viewState.service.lastErrorDetail);
     return {
         .reason = description.reason, .advice = description.advice, .until = viewState.service.nextAttemptAt};
 }

@@ -2,7 +2,7 @@
 
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/changefeedreader.h"
-#include "sync/database.h"
+#include "sync/databaseinternals.h"
 #include "sync/network/networktransport.h"
 #include "sync/network/requestbuilder.h"
 
@@ -15,7 +15,8 @@ namespace {
 
 CredentialScope credentialsOf(const Database &database)
 {
-    return AccountManagerPrivate::get(database.accounts()).credentialScope(database.account());
+    return AccountManagerPrivate::get(database.internals().accounts())
+        .credentialScope(database.internals().account());
 }
 
 /// Processes events until a callback has set \p value, or \p progress cancels the wait.
@@ -49,10 +50,10 @@ Result<ServerProbe::Response> ServerProbe::send(const Operation &operation) cons
     });
     TRY_ASSIGN(const QString token, waitForValue(loadedToken, m_progress));
 
-    TransportRequest request = operationRequest(m_database.account(), operation, token);
+    TransportRequest request = operationRequest(m_database.internals().account(), operation, token);
     request.purpose = {RequestPurpose::Kind::Push, {operation.id}, {operation.recordId}};
     std::optional<Response> response;
-    const auto transport = AccountManagerPrivate::get(m_database.accounts()).createTransport();
+    const auto transport = AccountManagerPrivate::get(m_database.internals().accounts()).createTransport();
     const auto call = transport->send(request, [&response](const TransportReply &reply) {
         response = Response{reply.status, reply.body};
     });
@@ -62,7 +63,7 @@ Result<ServerProbe::Response> ServerProbe::send(const Operation &operation) cons
 Result<QMap<RecordId, Fields>> ServerProbe::records(const Collection &collection) const
 {
     QMap<RecordId, Fields> records;
-    ChangeFeedReader feed(m_database.account(), Schema{{collection}}, credentialsOf(m_database),
+    ChangeFeedReader feed(m_database.internals().account(), Schema{{collection}}, credentialsOf(m_database),
                           std::make_unique<NetworkTransport>(), m_progress);
     TRY(feed.read({}, [&records](const RemoteChange &change) {
         if (change.deleted)

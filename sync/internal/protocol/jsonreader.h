@@ -59,7 +59,7 @@ struct JsonMember
 ///
 /// Returns MALFORMED_JSON for a syntax error, a duplicate key or an exceeded limit. Returns VALIDATION_FAILED
 /// with a JSON Pointer if the exponent of a number overflows.
-Decoded<JsonValue> readJson(const QByteArray &text, int maxValues = maximumJsonValues);
+DAYBOOKSYNC_EXPORT Decoded<JsonValue> readJson(const QByteArray &text, int maxValues = maximumJsonValues);
 
 /// Returns \p name as an escaped JSON Pointer segment (RFC 6901), including the leading slash.
 QString jsonPointerSegment(const QString &name);

@@ -166,7 +166,10 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     const bool isKnown = record.server && record.server->version >= remote.server.version;
     // Most changes that the feed reports after a push are this device's own. A repair skips the records whose
     // change is invalid, so those are compared when a valid change arrives.
-    if (isKnown && !page.history.isRepairing && !page.hasInvalidRecords)
+    // After a receipt, the device has the values that it sent, and the server may have adjusted them.
+    const bool isAdjusted = isKnown && record.server->version == remote.server.version &&
+                            record.server->fields != remote.server.fields;
+    if (isKnown && !isAdjusted && !page.history.isRepairing && !page.hasInvalidRecords)
         return false;
     TRY_ASSIGN(const qint64 serial, m_context.records.serverSerial(record));
     if (record.server && serial < page.history.repairSerial) {
