@@ -1,5 +1,6 @@
 #include "app/examples/minimal/http.h"
 #include "app/examples/minimal/window.h"
+#include "tests/support/referenceserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
@@ -114,18 +115,28 @@ class TestMinimalExample : public QObject
         submit(fields.at(1), secret);
     }
 
-    /// Returns the texts that the server has stored for \p username, oldest first.
-    QString serverTexts(const QString &username) const
+    static QJsonDocument bodyOf(QNetworkReply *reply)
+    {
+        QSignalSpy(reply, &QNetworkReply::finished).wait(testTimeoutMs);
+        return minimal::responseBody(*reply);
+    }
+
+    static QJsonDocument postCredentials(const QUrl &server, const QString &path, const QString &username)
     {
         QNetworkAccessManager network;
-        const auto bodyOf = [](QNetworkReply *reply) {
-            QSignalSpy(reply, &QNetworkReply::finished).wait(testTimeoutMs);
-            return minimal::responseBody(*reply);
-        };
         const QJsonDocument credentials(QJsonObject{{u"username"_s, username}, {u"password"_s, password}});
-        const QJsonDocument session = bodyOf(
-            network.post(minimal::jsonRequest(m_server.url(), u"/v1/sessions"_s), credentials.toJson()));
-        QNetworkRequest request = minimal::jsonRequest(m_server.url(), u"/v1/changes?collections=notes"_s);
+        return bodyOf(network.post(minimal::jsonRequest(server, path), credentials.toJson()));
+    }
+
+    QString serverTexts(const QString &username) const { return serverTexts(m_server.url(), username); }
+
+    /// Returns the texts that \p server has stored for \p username, oldest first.
+    static QString serverTexts(const QUrl &server, const QString &username)
+    {
+        QNetworkAccessManager network;
+        const QJsonDocument session = postCredentials(server, u"/v1/sessions"_s, username);
+        QNetworkRequest request = minimal::jsonRequest(server, u"/v1/changes?collections=notes"_s);
+        request.setRawHeader("Daybook-Account", session[u"account"][u"accountId"].toString().toUtf8());
         request.setRawHeader("Authorization", "Bearer " + session[u"accessToken"].toString().toUtf8());
         QStringList texts;
         for (const QJsonValue change : bodyOf(network.get(request))[u"changes"].toArray())
@@ -170,6 +181,35 @@ private Q_SLOTS:
         QCOMPARE(serverTexts(m_username), u"Milk");
         QVERIFY(m_proxy->keys.size() > 1);
         QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+    }
+
+    void syncsWithReferenceServer()
+    {
+        ReferenceServer server;
+        QVERIFY(server.start());
+        QCOMPARE(postCredentials(server.url(), u"/v1/accounts"_s, m_username)[u"username"].toString(),
+                 m_username);
+        m_window.reset();
+        m_proxy = std::make_unique<FaultyProxy>(server.url());
+        m_window =
+            std::make_unique<minimal::Window>(m_folder.filePath(u"reference.sqlite"_s), m_proxy->url());
+        signIn(m_username);
+        WAIT_VERIFY(input()->isEnabled());
+
+        m_proxy->fault = Fault::LoseResponse;
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(rows().endsWith(u"!)"));
+        QCOMPARE(serverTexts(server.url(), m_username), u"Milk");
+
+        m_proxy->fault = Fault::None;
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QVERIFY(m_proxy->keys.size() > 1);
+        QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+
+        submit(input(), QString(17'000, u'x')); // The server accepts 16 KiB.
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced), xxxxx (Rejected!), Milk (Synced)");
+        QCOMPARE(serverTexts(server.url(), m_username), u"Milk, Tea");
     }
 
     void killDuringRequestLosesNothing()

@@ -1,5 +1,6 @@
 #include "app/examples/todo/todowindow.h"
 #include "sync/widgets/syncinspector.h"
+#include "tests/support/referenceserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
@@ -231,6 +232,35 @@ private Q_SLOTS:
         m_laptop->resolve(button);
         WAIT_COMPARE(m_laptop->items(), expected);
         WAIT_COMPARE(phone->items(), expected);
+    }
+
+    void syncsWithReferenceServer()
+    {
+        ReferenceServer server;
+        QVERIFY(server.start());
+        m_laptop.reset();
+        Device laptop(m_folder.filePath(u"referencelaptop"_s), server.url());
+        laptop.add(u"Milk"_s);
+        laptop.signIn(u"Create Account"_s, m_username);
+        laptop.moveLocalItems();
+        WAIT_COMPARE(laptop.items(), u"Milk (synced)");
+        Device phone(m_folder.filePath(u"referencephone"_s), server.url());
+        phone.signIn(u"Sign In"_s, m_username);
+        WAIT_COMPARE(phone.items(), u"Milk (synced)");
+
+        laptop.setOffline(true);
+        laptop.rename(u"Soy milk"_s);
+        laptop.add(u"Bread"_s); // Two pending operations would form a batch, which this server lacks.
+        phone.rename(u"Oat milk"_s);
+        WAIT_COMPARE(phone.items(), u"Oat milk (synced)");
+        laptop.setOffline(false);
+        WAIT_COMPARE(laptop.items(), u"Soy milk (conflict), Bread (synced)");
+        laptop.resolve(u"Keep Mine"_s);
+        WAIT_COMPARE(laptop.items(), u"Soy milk (synced), Bread (synced)");
+        WAIT_COMPARE(phone.items(), u"Soy milk (synced), Bread (synced)");
+
+        phone.removeFirstRow();
+        WAIT_COMPARE(laptop.items(), u"Bread (synced)");
     }
 
     void syncDoesNotResetOpenEditor()

@@ -68,7 +68,7 @@ void Worker::handleReply(QNetworkReply &reply, const Operation &operation, const
         // The token has failed, not the operation. Sending resumes after the next sign-in.
         m_store.discardToken(accessToken);
         m_store.recordRetry(operation, {});
-    } else if (status / 100 == 4 && body[u"retryable"] == false) {
+    } else if (status == 400 || status == 422 || (status / 100 == 4 && body[u"retryable"] == false)) {
         m_store.recordRejected(operation, error);
         sendNext();
     } else {
