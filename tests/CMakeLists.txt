@@ -62,6 +62,8 @@ if(NOT WIN32) # The tests of the user interface and the shell scripts assume a U
   add_test(NAME run_scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/run-scripts)
   add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
   add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
+  add_test(NAME conformance COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conformance/run ReferenceServer Variants)
+  set_tests_properties(conformance PROPERTIES TIMEOUT 400 PROCESSORS 2)
   add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
   add_test(NAME tutorial_add_a_field COMMAND_EXPAND_LISTS COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/add-a-field
     ${CMAKE_CXX_COMPILER} "$<TARGET_PROPERTY:daybook_entry,INCLUDE_DIRECTORIES>")
@@ -179,6 +181,12 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   daybook_add_test(blackbox tst_${name} SUFFIX _citus ENVIRONMENT "${subject} 2" DAYBOOK_TEST_CITUS=1 CONFIGURATIONS Full)
   list(APPEND citus_tests tst_${name}_citus)
 endforeach()
+add_test(NAME conformance_sqlite COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conformance/run DaybookServer)
+add_test(NAME conformance_postgresql_2 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conformance/run DaybookCluster)
+set_tests_properties(conformance_sqlite conformance_postgresql_2 PROPERTIES
+  TIMEOUT 400
+  ENVIRONMENT "DAYBOOK_SERVER_PROGRAM=${test_programs}/daybook-server;DAYBOOK_CLUSTER_PROGRAM=$<TARGET_FILE:daybook-servers>"
+  FAIL_REGULAR_EXPRESSION "skipped=")
 daybook_add_test(server tst_distributionkeys SUFFIX _citus ENVIRONMENT DAYBOOK_TEST_CITUS=1)
 if(NOT EXISTS ${DAYBOOK_POSTGRESQL_FOLDER}/../lib/citus.so) # CTest lists these tests as not run.
   message(STATUS "Citus is not installed: its tests will not run")
@@ -234,7 +242,7 @@ daybook_label_tests(slow tst_accountlifecycle tst_diskfailures tst_featureaction
 set_tests_properties(tst_featureactions tst_household tst_minimalexample tst_trackertasks PROPERTIES COST 500) # Start long tests first.
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
-daybook_label_tests(postgresql ${postgresql_tests} tst_checkcommand tst_copycommand tst_databasetimeout
+daybook_label_tests(postgresql ${postgresql_tests} conformance_postgresql_2 tst_checkcommand tst_copycommand tst_databasetimeout
   tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback)
 # conda-forge lacks Chromium, PgBouncer, desktop-file-utils and a Qt with libproxy.
 daybook_label_tests(debian web tst_postgresql packaging desktop_proxy)
