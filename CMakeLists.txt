@@ -39,6 +39,9 @@ elseif(BUILD_SHARED_LIBS)
 else()
   find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent LinguistTools PrintSupport Widgets)
   find_package(CLI11 2.1 CONFIG REQUIRED)
+  if(DAYBOOK_TESTS) # Only the QML example and its test use Qt Quick.
+    find_package(Qt6Quick 6.4 QUIET)
+  endif()
 endif()
 
 if(DAYBOOK_SERVER)

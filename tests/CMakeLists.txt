@@ -153,7 +153,16 @@ daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
   LINK daybook_management daybook_widgets daybook_minimal daybook_server_process
   PROGRAMS daybook-minimal daybook-server daybook-todo
+  EXCLUDE qml/
   LABELS asan_long)
+if(Qt6Quick_FOUND)
+  daybook_test_group(qml WIDGETS FOLDERS library/qml LINK daybook_client daybook_server_process Qt6::Quick PROGRAMS daybook-todo-qml)
+  # The precompiled header lacks the macros of Qt Quick.
+  set_target_properties(test_qml PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+else()
+  add_test(NAME tst_qmlexample COMMAND sh -c "echo 'Qt Quick was not found. Install it, and run CMake again.'; false")
+endif()
+daybook_label_tests(slow tst_qmlexample)
 # tst_readme includes the C++ sample of the README.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md)
 file(READ ${PROJECT_SOURCE_DIR}/README.md readme)

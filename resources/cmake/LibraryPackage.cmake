@@ -27,7 +27,7 @@ foreach(line IN LISTS lines)
   list(POP_FRONT names header)
   file(CONFIGURE OUTPUT internal/DaybookSync/${names} CONTENT "#include \"${CMAKE_CURRENT_SOURCE_DIR}/${header}\"\n")
 endforeach()
-target_include_directories(daybook_options INTERFACE ${CMAKE_CURRENT_BINARY_DIR}/include ${CMAKE_CURRENT_BINARY_DIR}/internal)
+target_include_directories(daybook_options INTERFACE ${CMAKE_CURRENT_BINARY_DIR}/internal ${CMAKE_CURRENT_BINARY_DIR}/include)
 
 # daybook_add_module(<name> <internal library>...)
 function(daybook_add_module name)

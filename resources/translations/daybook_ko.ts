@@ -1005,10 +1005,6 @@
         <translation>레코드가 충돌 상태가 아닙니다</translation>
     </message>
     <message>
-        <source>the %1 was not changed, because its editor may be unable to show the stored value</source>
-        <translation>편집기가 저장된 값을 표시하지 못할 수 있어 %1 값을 변경하지 않았습니다</translation>
-    </message>
-    <message>
         <source>the record belongs to another account</source>
         <translation>레코드가 다른 계정에 속해 있습니다</translation>
     </message>
@@ -1043,6 +1039,22 @@
     <message>
         <source>the file %1 is from an earlier major version and was not changed; convert its data, or open it with that version</source>
         <translation>%1 파일은 이전 주 버전의 파일이며 변경되지 않았습니다. 데이터를 변환하거나 해당 버전으로 여세요</translation>
+    </message>
+    <message>
+        <source>the server must be a URL such as https://example.org</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the sign-in has provided no token in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the server has rejected a new token; sign in again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this device has the account at %1; use that address, or confirm that the server has moved</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7905,6 +7917,10 @@ Write above and press Ctrl+Enter.</source>
         <source>Removed by undoing an import</source>
         <translation>가져오기 실행 취소로 제거됨</translation>
     </message>
+    <message>
+        <source>Adjusted by the server</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportDialog</name>
@@ -8899,6 +8915,10 @@ Last error: %2 %3</source>
     <message>
         <source>Deleted</source>
         <translation>삭제됨</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

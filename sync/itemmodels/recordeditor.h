@@ -13,7 +13,7 @@ namespace daybook {
 /// device changes it too, submit() gives the record a conflict instead of overwriting that change. While the
 /// editor is modified, its record keeps its row in each RecordModel. The editor is emptied before the account
 /// changes. Lives on the thread of its Database.
-class DAYBOOKSYNC_EXPORT RecordEditor final : public QObject
+class DAYBOOKSYNC_EXPORT RecordEditor : public QObject
 {
     Q_OBJECT
     Q_PROPERTY(daybook::Database *database READ database WRITE setDatabase NOTIFY changed)

@@ -81,7 +81,9 @@ QString Query::collection() const { return d->collection; }
 Query Query::where(const QString &field, Operator op, const QVariant &value) const
 {
     Query query = *this;
-    query.d->conditions.append({field, op, value});
+    // An array from QML belongs to its engine, and must not reach the thread of a scan.
+    const bool isScriptArray = op == In && QByteArrayView(value.typeName()) == "QJSValue";
+    query.d->conditions.append({field, op, isScriptArray ? value.toList() : value});
     return query;
 }
 

@@ -71,6 +71,7 @@ public:
 
     QString collection() const;
 
+    /// \p value has a type of Field::fromVariant(). A date can also be text such as `2027-03-01`.
     [[nodiscard]] Q_INVOKABLE daybook::Query where(const QString &field, daybook::Query::Operator op,
                                                    const QVariant &value) const;
     /// Selects the records that are in one of \p states.

@@ -49,7 +49,10 @@ Result<QueryData::CheckedCondition> checkCondition(const Field &field, Query::Op
     for (const QVariant &operand : operands) {
         if (operand.isNull() && !isEquality)
             return conditionError(field, u"needs a value"_s);
-        TRY_ASSIGN(condition.values.emplaceBack(), element.fromVariant(operand));
+        // QML has no type for a date without a time.
+        const bool isDateText = field.type == Field::Date && operand.typeId() == QMetaType::QString;
+        const QDate date = isDateText ? QDate::fromString(operand.toString(), Qt::ISODate) : QDate();
+        TRY_ASSIGN(condition.values.emplaceBack(), element.fromVariant(date.isValid() ? date : operand));
     }
     // Comparing only with true makes an absent Boolean count as false.
     if (field.type == Field::Boolean && condition.values.first() != FieldValue(true)) {

@@ -126,7 +126,11 @@ void WidgetBinding::storeInput()
 {
     if (m_isUpdating)
         return;
+    // A spin box also reports an unchanged value after Enter. QVariant compares doubles only approximately.
     const QVariant value = input();
+    const QVariant previous = std::exchange(m_lastInput, value);
+    if (value == previous && value.toString() == previous.toString())
+        return;
     m_isUpdating = true;
     m_editor.setValue(m_field, value);
     m_isUpdating = false;
@@ -159,6 +163,7 @@ void WidgetBinding::fill()
         if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(&m_widget); spinBox && value.isNull())
             spinBox->clear();
     }
+    m_lastInput = input();
 }
 
 bool WidgetBinding::eventFilter(QObject *watched, QEvent *event)

@@ -32,6 +32,7 @@ private:
     QString m_field;
     QWidget &m_widget;
     std::pair<QString, QString> m_shown; ///< the record id and the text of the field that the widget shows
+    QVariant m_lastInput;                ///< the input() after the last change of either side
     bool m_isUpdating = false;           ///< set while one side changes the other
 };
 

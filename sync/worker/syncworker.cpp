@@ -229,6 +229,8 @@ void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
 /// Updates the token provider and the state machine with one \p response of \p outcome.
 void SyncWorker::processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome)
 {
+    if (response.kind == ClassifiedResponse::Kind::AccountMismatch && outcome.accessToken != m_accessToken)
+        return; // The user has signed in again since the request.
     if (response.kind == ClassifiedResponse::Kind::SessionExpired) {
         if (outcome.accessToken != m_accessToken)
             return; // A newer token has already been requested.

@@ -1,5 +1,6 @@
 #include "app/controllers/account/accountcontroller.h"
 #include "app/profile/accountregistry.h"
+#include "sync/databaseinternals.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testtrackers.h"
 #include "ui/account/removedatadialog.h"
@@ -286,5 +287,4 @@ DAYBOOK_TEST(TestAccountDialogs)
 
 } // namespace daybook::tst_accountdialogs
 
-#include "sync/databaseinternals.h"
 #include "tst_accountdialogs.moc"

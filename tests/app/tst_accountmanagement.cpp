@@ -1,5 +1,6 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/desktop/application.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/record/operation.h"
 #include "tests/app/applicationhelpers.h"
@@ -409,5 +410,4 @@ DAYBOOK_TEST(TestAccountManagement)
 
 } // namespace daybook::tst_accountmanagement
 
-#include "sync/databaseinternals.h"
 #include "tst_accountmanagement.moc"

@@ -3,6 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/trackerrecord.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/transaction.h"
@@ -594,5 +595,4 @@ DAYBOOK_TEST(TestApplication)
 
 } // namespace daybook::tst_application
 
-#include "sync/databaseinternals.h"
 #include "tst_application.moc"

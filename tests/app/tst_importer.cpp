@@ -12,6 +12,7 @@
 #include "models/tracker/valuetext.h"
 #include "sync/core/clock.h"
 #include "sync/internal/testhooks/failpoint.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/maintenance/secureerase.h"
 #include "sync/storage/tables/opendatabase.h"
@@ -946,5 +947,4 @@ DAYBOOK_TEST(TestImporter)
 
 } // namespace daybook::tst_importer
 
-#include "sync/record/fieldsjson.h"
 #include "tst_importer.moc"

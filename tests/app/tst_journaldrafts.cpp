@@ -2,6 +2,7 @@
 
 #include "app/profile/accountregistry.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "sync/databaseinternals.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testtrackers.h"
 #include "ui/mainwindow/leaveconfirmation.h"
@@ -108,5 +109,4 @@ DAYBOOK_TEST(TestJournalDrafts)
 
 } // namespace daybook::tst_journaldrafts
 
-#include "sync/databaseinternals.h"
 #include "tst_journaldrafts.moc"

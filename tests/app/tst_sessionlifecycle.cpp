@@ -1,5 +1,6 @@
 #include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/accounthelpers.h"
@@ -187,5 +188,4 @@ DAYBOOK_TEST(TestSessionLifecycle)
 
 } // namespace daybook::tst_sessionlifecycle
 
-#include "sync/databaseinternals.h"
 #include "tst_sessionlifecycle.moc"

@@ -1,6 +1,7 @@
 #include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
 #include "sync/account/servercomparison.h"
+#include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/widgets/inspectortable.h"
 #include "sync/widgets/queueview.h"
@@ -401,5 +402,4 @@ DAYBOOK_TEST(TestSyncInspector)
 
 } // namespace daybook::tst_syncinspector
 
-#include "sync/databaseinternals.h"
 #include "tst_syncinspector.moc"

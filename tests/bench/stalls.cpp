@@ -24,7 +24,7 @@
 #include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 
-#include <DaybookSync/DatabaseInternals>
+#include "sync/databaseinternals.h"
 
 #include <QAction>
 #include <QApplication>

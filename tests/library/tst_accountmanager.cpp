@@ -1,4 +1,4 @@
-#include "sync/database.h"
+#include "sync/databaseinternals.h"
 #include "sync/management/accountmanagement.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/scriptedserver.h"
@@ -91,9 +91,9 @@ private Q_SLOTS:
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(step));
         }
         m_database->setWorkingOffline(false);
-        WAIT_VERIFY(m_database->status().isPullComplete && unsyncedCount() == 0);
+        WAIT_VERIFY(m_database->internals().status().isPullComplete && unsyncedCount() == 0);
         QTEST(notes(), "notes");
-        const auto comparison = accounts().compareWithServer(m_database->account().id);
+        const auto comparison = accounts().compareWithServer(m_database->internals().account().id);
         QVERIFY(comparison && comparison->differences.isEmpty());
 
         // Only the final account has a session.
@@ -132,7 +132,8 @@ private Q_SLOTS:
 
     void usesNameOfApplication()
     {
-        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        QVERIFY(awaitResult(
+            m_database->internals().accounts().signUp({m_server->url().toString(), u"ann"_s, password})));
         QCOMPARE(tokenFiles().size(), 1);
         QVERIFY(!QFile::exists(m_folder.filePath(u"daybook"_s)));
 
@@ -147,7 +148,7 @@ private Q_SLOTS:
     void canceledSignInChangesNothing()
     {
         QVERIFY(m_server->addAccount(u"ann"_s, password));
-        m_database->signIn(m_server->url().toString(), u"ann"_s, password).cancel();
+        m_database->internals().accounts().signIn({m_server->url().toString(), u"ann"_s, password}).cancel();
         // Another manager waits for the same server, without superseding the sign-in.
         AccountManager other({m_path + u".other"_s, schema});
         QVERIFY(awaitResult(other.signIn({m_server->url().toString(), u"ann"_s, password})));
@@ -156,21 +157,23 @@ private Q_SLOTS:
 
     void signOutCancelsAccountRequests()
     {
-        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        QVERIFY(awaitResult(
+            m_database->internals().accounts().signUp({m_server->url().toString(), u"ann"_s, password})));
         const auto devices = AccountManagement(*m_database).devices();
-        QVERIFY(m_database->signOut());
+        QVERIFY(m_database->internals().signOut());
         QVERIFY(devices.isCanceled());
         QCOMPARE(awaitResult(AccountManagement(*m_database).devices()).error().kind, ErrorKind::Credentials);
     }
 
     void continuationOfAccountRequestMaySignOut()
     {
-        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
+        QVERIFY(awaitResult(
+            m_database->internals().accounts().signUp({m_server->url().toString(), u"ann"_s, password})));
         const auto signOut = [this](const AccountResult<void> &deleted) {
-            return deleted && m_database->signOut();
+            return deleted && m_database->internals().signOut();
         };
         QVERIFY(awaitResult(AccountManagement(*m_database).deleteAccount(password).then(signOut)));
-        QVERIFY(m_database->account().isLocalOnly());
+        QVERIFY(m_database->internals().account().isLocalOnly());
     }
 
     void followsOtherProcess()
@@ -189,10 +192,13 @@ private Q_SLOTS:
 
     void syncNowEndsBackoff()
     {
-        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
-        m_database->setFaults({Fault::fromText(u"status=503,retry-after=3600,times=1"_s).value()});
+        QVERIFY(awaitResult(
+            m_database->internals().accounts().signUp({m_server->url().toString(), u"ann"_s, password})));
+        m_database->internals().setFaults(
+            {Fault::fromText(u"status=503,retry-after=3600,times=1"_s).value()});
         run({u"save"_s, u"a"_s});
-        WAIT_VERIFY(m_database->status().nextAttemptAt > systemClock().now() + std::chrono::minutes(5));
+        WAIT_VERIFY(m_database->internals().status().nextAttemptAt >
+                    systemClock().now() + std::chrono::minutes(5));
         m_database->syncNow();
         WAIT_COMPARE(unsyncedCount(), 0);
     }
@@ -220,23 +226,25 @@ private Q_SLOTS:
         QVERIFY(!database.open(m_folder.path(), schema)); // The path is a folder.
         database.syncNow();
         QVERIFY(!database.isOpen() && database.needsSignIn());
-        QVERIFY(!database.reload() && !database.signOut() && !database.accounts().trustCertificate({}));
-        QVERIFY(!awaitResult(database.signUp(m_server->url().toString(), u"ann"_s, password)));
+        QVERIFY(!database.reload() && !database.internals().signOut() &&
+                !database.internals().accounts().trustCertificate({}));
+        QVERIFY(!awaitResult(
+            database.internals().accounts().signUp({m_server->url().toString(), u"ann"_s, password})));
         QVERIFY(!AccountManager::transferRecords(database.handle(), accounts().localOnly()->id));
         QVERIFY(database.open(m_path, schema));
         QVERIFY(!database.open(m_path, schema));
     }
 
 private:
-    AccountManager &accounts() const { return m_database->accounts(); }
-    qint64 unsyncedCount() const { return m_database->store().queueSummary()->unfinished(); }
+    AccountManager &accounts() const { return m_database->internals().accounts(); }
+    qint64 unsyncedCount() const { return m_database->internals().store().queueSummary()->unfinished(); }
     QString tokenFolder() const { return m_folder.filePath(qApp->applicationName() + u"/sessions"_s); }
     QStringList tokenFiles() const { return QDir(tokenFolder()).entryList({u"*.json"_s}); }
 
     QString notes() const
     {
         QStringList texts;
-        for (const Record &record : *m_database->store().records(u"notes"_s))
+        for (const Record &record : *m_database->internals().store().records(u"notes"_s))
             texts += record.value(u"text"_s).toString();
         texts.sort();
         return texts.join(u' ');
@@ -255,17 +263,17 @@ private:
         const SignInInput input{m_address.toString(), step.value(1), password};
         const DatabaseHandle handle = m_database->handle();
         if (command == u"save") {
-            QVERIFY(m_database->store().create(u"notes"_s, {{u"text"_s, step.at(1)}}));
+            QVERIFY(m_database->internals().store().create(u"notes"_s, {{u"text"_s, step.at(1)}}));
         } else if (command == u"create") {
             expectOutcome(accounts().signUp(input), step.value(2));
         } else if (command == u"in") {
             expectOutcome(accounts().signIn(input), step.value(2));
         } else if (command == u"move") {
-            expectOutcome(accounts().changeServer(input, m_database->account().serverAccountId),
+            expectOutcome(accounts().changeServer(input, m_database->internals().account().serverAccountId),
                           step.value(2));
         } else if (command == u"out") {
             const QSignalSpy ended(&accounts(), &AccountManager::sessionEnded);
-            QVERIFY(m_database->signOut());
+            QVERIFY(m_database->internals().signOut());
             WAIT_COMPARE(ended.size(), 1);
             QVERIFY(ended[0][0].value<EndedSession>().isRevoked);
         } else if (command == u"crash") { // After the commit of a sign-out
@@ -276,7 +284,8 @@ private:
             restart();
         } else if (command == u"offline") {
             m_database->setWorkingOffline(true);
-            WAIT_COMPARE(m_database->status().connection, ServiceStatus::Connection::WorkingOffline);
+            WAIT_COMPARE(m_database->internals().status().connection,
+                         ServiceStatus::Connection::WorkingOffline);
         } else if (command == u"readdress") { // The server stays reachable at both addresses.
             m_address.setHost(u"localhost"_s);
         } else if (command == u"delete") {
@@ -286,7 +295,7 @@ private:
                 QVERIFY(accounts().markReplaced(m_previous.id, handle.account));
             const AccountId source = command == u"replace" ? m_previous.id : accounts().localOnly()->id;
             QVERIFY(AccountManager::transferRecords(handle, source));
-            m_database->reloadRecords();
+            m_database->internals().reloadRecords();
         } else if (command == u"discard") {
             const auto unsynced = AccountManager::unsyncedRecords(handle);
             run({u"out"_s});
@@ -320,11 +329,11 @@ private:
                                                          {ServerChanged, u"ServerChanged"_s},
                                                          {ServerMoved, u"ServerMoved"_s},
                                                          {DifferentAccount, u"DifferentAccount"_s}};
-        const Account before = m_database->account();
+        const Account before = m_database->internals().account();
         const auto result = awaitResult(future);
         QVERIFY2(result, result ? "" : qPrintable(result.error().detail));
         QCOMPARE(names.value(result->outcome), expected);
-        QCOMPARE(m_database->account(), result->isSignedIn() ? result->account : before);
+        QCOMPARE(m_database->internals().account(), result->isSignedIn() ? result->account : before);
         m_previous = result->previous;
         if (!result->isSignedIn()) // The unused session has been revoked.
             QCOMPARE(awaitResult(AccountManagement(*m_database).devices())->size(), 1);

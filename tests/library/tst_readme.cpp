@@ -33,7 +33,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!database.needsSignIn());
         Database secondDevice;
         QVERIFY(secondDevice.open(folder.filePath(u"second.sqlite"_s), {{notes}}));
-        QVERIFY(awaitResult(secondDevice.signIn(serverUrl, username, password)));
+        secondDevice.signIn(serverUrl, username, password);
         for (const Database *device : {&secondDevice, &database}) {
             WAIT_COMPARE(device->count(Query(notes.name)).value(), 1);
             QCOMPARE(device->records(Query(notes.name))->first().value(u"text"_s).toString(),

@@ -1,4 +1,5 @@
 #include "app/examples/todo/todowindow.h"
+#include "sync/databaseinternals.h"
 #include "sync/widgets/syncinspector.h"
 #include "tests/support/referenceserver.h"
 #include "tests/support/serverprocess.h"
@@ -57,13 +58,12 @@ struct Device
     /// Returns the rows in a form such as `[x] Milk (synced)`.
     QString items() const
     {
-        const QMap<SyncState, QString> badges{{SyncState::LocalOnly, u"local"_s},
-                                              {SyncState::Synced, u"synced"_s},
-                                              {SyncState::Conflict, u"conflict"_s}};
+        const QMap<QString, QString> badges{
+            {u"local_only"_s, u"local"_s}, {u"synced"_s, u"synced"_s}, {u"conflict"_s, u"conflict"_s}};
         QStringList rows;
         for (int row = 0; row < list().model()->rowCount(); ++row) {
             const QModelIndex done = list().model()->index(row, 0);
-            const auto state = SyncState(done.data(RecordModel::SyncStateRole).toInt());
+            const QString state = done.data(RecordModel::SyncStateRole).toString();
             rows += (done.data(Qt::CheckStateRole).toBool() ? u"[x] %1 (%2)"_s : u"%1 (%2)"_s)
                         .arg(done.siblingAtColumn(1).data().toString(), badges.value(state, u"pending"_s));
         }
@@ -286,7 +286,7 @@ private Q_SLOTS:
         m_laptop->setOffline(true);
         m_laptop->add(u"Bread"_s);
         const int tokenFiles = tokenFileCount();
-        QVERIFY(m_laptop->database.signOut());
+        m_laptop->database.signOut();
         QCOMPARE(m_laptop->items(), u"");
         WAIT_COMPARE(tokenFileCount(), tokenFiles - 1);
 
@@ -296,7 +296,7 @@ private Q_SLOTS:
         m_laptop->moveLocalItems();
         WAIT_COMPARE(m_laptop->items(), u"Tea (synced)");
 
-        QVERIFY(m_laptop->database.signOut());
+        m_laptop->database.signOut();
         m_laptop->signIn(u"Sign In"_s, m_username);
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
     }
@@ -305,7 +305,7 @@ private Q_SLOTS:
     {
         auto *input = m_laptop->window.findChild<QLineEdit *>(u"input"_s);
         QTest::keyClicks(input, u"Draft"_s);
-        QVERIFY(m_laptop->database.signOut());
+        m_laptop->database.signOut();
         QCOMPARE(input->text(), u"");
         QVERIFY(!input->isUndoAvailable());
     }
@@ -340,9 +340,10 @@ private Q_SLOTS:
         const auto *inspector = m_laptop->window.findChild<SyncInspector *>();
         auto *table = inspector->findChild<QTreeView *>(u"queueTable"_s);
         const QAbstractItemModel *queue = table->model();
-        WAIT_VERIFY(m_laptop->database.status().isPullComplete && !m_laptop->database.isSyncing());
+        WAIT_VERIFY(m_laptop->database.internals().status().isPullComplete &&
+                    !m_laptop->database.isSyncing());
         inspector->findChild<QAction *>(u"pauseSyncAction"_s)->trigger();
-        WAIT_VERIFY(!m_laptop->database.status().isPullComplete);
+        WAIT_VERIFY(!m_laptop->database.internals().status().isPullComplete);
         m_laptop->add(u"Bread"_s);
         m_laptop->add(u"Tea"_s);
         WAIT_COMPARE(queue->rowCount(), 3); // The finished operation is last.
@@ -362,7 +363,7 @@ private Q_SLOTS:
         WAIT_COMPARE(queue->index(0, 0).data().toString(), u"todos · Rice");
         discardRow(0);
         QVERIFY(inspector->findChild<QMessageBox *>());
-        QVERIFY(m_laptop->database.signOut());
+        m_laptop->database.signOut();
         QCOMPARE(queue->rowCount(), 0);
         WAIT_VERIFY(!inspector->findChild<QMessageBox *>());
     }

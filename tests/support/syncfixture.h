@@ -198,6 +198,9 @@ public:
             total += idempotencyKey(i) == operation(id).id.toString().toLatin1() ? 1 : 0;
         return total;
     }
+    /// Sets the schema for later connections, after a test has migrated the file.
+    void setSchema(const Schema &schema) { m_schema = schema; }
+
     bool passesIntegrityCheck() const
     {
         const IntegrityReport report =

@@ -31,7 +31,6 @@ CREATE TABLE IF NOT EXISTS operations (
     account TEXT, key TEXT,
     fingerprint TEXT,               -- NULL if the key is canceled
     status INTEGER, version INTEGER, body TEXT, -- the stored response
-    type TEXT, record_id TEXT, completed_at TEXT DEFAULT (strftime('%Y-%m-%dT%H:%M:%SZ')), -- for the receipt
     PRIMARY KEY (account, key));
 CREATE TABLE IF NOT EXISTS accounts (id TEXT PRIMARY KEY, username TEXT UNIQUE, salt BLOB, password_hash BLOB);
 CREATE TABLE IF NOT EXISTS sessions (
@@ -39,7 +38,6 @@ CREATE TABLE IF NOT EXISTS sessions (
 """
 UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 RECORD_PATH = re.compile(f"/v1/collections/([a-z][a-z0-9_]{{0,31}})/records(?:/({UUID}))?")
-OPERATION_TYPES = {"POST": "CREATE_ENTRY", "PUT": "UPDATE_ENTRY", "DELETE": "DELETE_ENTRY"}
 MAX_PAGE_CHANGES = 50  # This many of the largest records stay below the client's limits for a response.
 TOKEN_SECONDS = 3600
 
@@ -113,10 +111,8 @@ def run_once(db, account, key, method, collection, record_id, if_match, body):
         return Response(stored["status"], stored["body"], stored["version"], is_replay=True)
 
     response = execute(db, account, method, collection, record_id, if_match, fields)
-    db.execute("INSERT INTO operations (account, key, fingerprint, status, version, body, type, record_id)"
-               " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-               (account, key, fingerprint, response.status, response.version, response.body,
-                OPERATION_TYPES[method], record_id))
+    db.execute("INSERT INTO operations (account, key, fingerprint, status, version, body) VALUES (?, ?, ?, ?, ?, ?)",
+               (account, key, fingerprint, response.status, response.version, response.body))
     return response
 
 
@@ -196,10 +192,7 @@ def cancel(db, account, key):
         db.execute("INSERT INTO operations (account, key) VALUES (?, ?)", (account, key))
     if not stored or stored["fingerprint"] is None:
         return Problem(404, "OPERATION_UNKNOWN", "The operation was not executed.").response
-    return Response(200, to_json({
-        "state": "completed", "operationType": stored["type"], "clientEntryId": stored["record_id"],
-        "status": stored["status"], "version": stored["version"],
-        "completedAt": stored["completed_at"], "responseExpiresAt": "9999-01-01T00:00:00Z"}))
+    return Response(200, to_json({"status": stored["status"], "version": stored["version"]}))
 
 
 def read_changes(db, account, query):

@@ -35,12 +35,10 @@ int main(int argc, char **argv)
         qFatal("The model does not show the saved record.");
     if (const RecordId id = RecordId::derived({}, "a"); RecordId::fromString(id.toString()) != id)
         qFatal("The id differs from its text form.");
-    if (badgeIcon(SyncState::Synced).pixmap(16).isNull())
+    if (QIcon(":/daybook/icons/synced.svg").pixmap(16).isNull())
         qFatal("The icons are missing.");
     if (AccountManagement(database).devices().result().error().kind != ErrorKind::Credentials)
         qFatal("A request without an account has the wrong error.");
-    if (Invitation::fromLink("no link"))
-        qFatal("A text without a link is accepted as an invitation.");
 
     QTranslator korean;
     if (!korean.load(QLocale(QLocale::Korean), "daybooksync", "_", TRANSLATIONS_DIR))

@@ -5,6 +5,7 @@
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/unusualvalue.h"
 #include "models/tracker/valuetext.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -603,5 +604,4 @@ DAYBOOK_TEST(TestTracker)
 
 } // namespace daybook::tst_tracker
 
-#include "sync/record/fieldsjson.h"
 #include "tst_tracker.moc"

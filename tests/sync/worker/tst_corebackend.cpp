@@ -240,6 +240,20 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->summary().unfinished(), 0);
     }
 
+    /// Like a receipt, an erased replay leaves the device with the values that it sent.
+    void feedCorrectsAcknowledgmentWithoutContent()
+    {
+        const RecordId id = add(taskFields(u" Milk "_s));
+        m_fixture->start();
+        TransportReply reply = m_backend.handle(m_fixture->transport->lastRequest());
+        reply.body = toJson({{u"id"_s, id.toString()}, {u"version"_s, 1}, {u"fields"_s, QJsonObject()}});
+        reply.headers.emplaceBack(header::idempotentReplayed, "true");
+        m_fixture->transport->respondToLast(reply);
+        QCOMPARE(record(id).fields, taskFields(u" Milk "_s));
+        m_fixture->runFor(1min);
+        QCOMPARE(record(id).fields, storedTask(u"Milk"_s));
+    }
+
     void invalidRecordKeepsChange()
     {
         const RecordId id = add(taskFields(u"Milk"_s));
@@ -365,6 +379,7 @@ private Q_SLOTS:
         // A later version of the application reads the feed again, because it has the other collection.
         DatabaseHandle updated = store().handle();
         updated.schema.collections.append({u"notes"_s, {{.name = u"title"_s}}});
+        m_fixture->setSchema(updated.schema);
         QCOMPARE(SyncStore::open(updated, u"other"_s).value()->pullPosition().value().cursor, QString());
     }
 

@@ -2,6 +2,7 @@
 
 #include "sync/internal/texts/problemtext.h"
 #include "sync/internal/texts/timetext.h"
+#include "sync/widgets/syncbadge.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
@@ -285,5 +286,4 @@ DAYBOOK_TEST(TestSyncStatusBar)
 
 } // namespace daybook::tst_syncstatusbar
 
-#include "sync/widgets/syncbadge.h"
 #include "tst_syncstatusbar.moc"

@@ -3,6 +3,7 @@
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/record/operation.h"
+#include "sync/widgets/syncbadge.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
@@ -397,5 +398,4 @@ DAYBOOK_TEST(TestSyncBadge)
 
 } // namespace daybook::tst_syncbadge
 
-#include "sync/widgets/syncbadge.h"
 #include "tst_syncbadge.moc"

@@ -1,5 +1,6 @@
 #include "sync/internal/protocol/fieldcodec.h"
 
+#include "sync/record/fieldsjson.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
@@ -134,5 +135,4 @@ DAYBOOK_TEST(TestFieldCodec)
 
 } // namespace daybook::tst_fieldcodec
 
-#include "sync/record/fieldsjson.h"
 #include "tst_fieldcodec.moc"

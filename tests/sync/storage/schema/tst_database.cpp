@@ -1,4 +1,5 @@
 #include "sync/internal/protocol/fieldcodec.h"
+#include "sync/record/fieldsjson.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/schema/migrator.h"
@@ -331,5 +332,4 @@ DAYBOOK_TEST(TestDatabase)
 
 } // namespace daybook::tst_database
 
-#include "sync/record/fieldsjson.h"
 #include "tst_database.moc"

@@ -1,0 +1,256 @@
+#include "sync/database.h"
+#include "sync/storage/snapshots/snapshotfolder.h"
+#include "tests/support/referenceserver.h"
+#include "tests/support/testing.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QNetworkAccessManager>
+#include <QNetworkReply>
+#include <QSignalSpy>
+#include <QTimer>
+
+namespace daybook::tst_ownsignin {
+
+using namespace Qt::StringLiterals;
+
+const Collection notes{.name = u"notes"_s, .fields = {{.name = u"text"_s}}};
+
+/// Tests the accounts of an application that has its own sign-in, with the reference server.
+class TestOwnSignIn : public QObject
+{
+    Q_OBJECT
+
+    struct User
+    {
+        QString id;
+        QString token;
+    };
+
+    User createUser(const QString &name)
+    {
+        QNetworkAccessManager network;
+        QJsonDocument session;
+        for (const QString &path : {u"/v1/accounts"_s, u"/v1/sessions"_s}) {
+            QNetworkRequest request(QUrl(server() + path));
+            request.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
+            const QJsonObject body{{u"username"_s, name}, {u"password"_s, u"correct horse"_s}};
+            QNetworkReply *reply = network.post(request, QJsonDocument(body).toJson());
+            QSignalSpy(reply, &QNetworkReply::finished).wait(30'000);
+            session = QJsonDocument::fromJson(reply->readAll());
+        }
+        return {session[u"account"][u"accountId"].toString(), session[u"accessToken"].toString()};
+    }
+
+    QString server() const { return m_server->url().toString(); }
+    QString path() const { return m_folder->filePath(u"laptop.sqlite"_s); }
+
+    /// Opens the database. It receives m_tokens in their order, and then the last of them again.
+    void restart()
+    {
+        m_database.emplace();
+        connect(&*m_database, &Database::accountActionFailed, this,
+                [this](const Error &error) { m_error = error; });
+        connect(&*m_database, &Database::tokenRequested, this, [this](const TokenRequest &request) {
+            m_requests.append(request);
+            if (m_tokens.isEmpty())
+                return;
+            const QString token = m_tokens.size() > 1 ? m_tokens.takeFirst() : m_tokens.first();
+            QTimer::singleShot(0, this, [request, token] { request.provide(token); });
+        });
+        QVERIFY(m_database->open(path(), {{notes}},
+                                 {.accounts = {.usesOwnTokens = true}, .keepsSnapshots = true}));
+    }
+
+    void add(const QString &text) { QVERIFY(m_database->create(notes.name, {{u"text"_s, text}})); }
+
+    static QString texts(const Database &database)
+    {
+        QStringList list;
+        for (const Record &record : *database.records(Query(notes.name)))
+            list += record.value(u"text"_s).toString() + (isUnsynced(record.sync.state) ? u"*"_s : QString());
+        return list.join(u' ');
+    }
+
+    void compareServer(const User &user, const QString &expected)
+    {
+        const QTemporaryDir folder;
+        Database database;
+        bool isIdle = false;
+        connect(&database, &Database::tokenRequested, this,
+                [&user](const TokenRequest &request) { request.provide(user.token); });
+        connect(&database, &Database::idle, this, [&isIdle] { isIdle = true; });
+        QVERIFY(database.open(folder.filePath(u"other"_s), {{notes}},
+                              {{.usesOwnTokens = true}, DatabaseOptions::SyncMode::Once}));
+        database.signInAs(server(), user.id);
+        WAIT_VERIFY(isIdle && database.isOnline());
+        QCOMPARE(texts(database), expected);
+    }
+
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<ReferenceServer> m_server;
+    User m_ann;
+    User m_bob;
+    QStringList m_tokens;
+    QList<TokenRequest> m_requests;
+    Error m_error;
+    std::optional<Database> m_database;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_folder.emplace();
+        QVERIFY(m_server.emplace().start());
+        m_ann = createUser(u"ann"_s);
+        m_bob = createUser(u"bob"_s);
+        m_tokens = {m_ann.token};
+        m_requests.clear();
+        m_error = {};
+        restart();
+        m_database->signInAs(server(), m_ann.id);
+        QCOMPARE(m_database->accountId(), m_ann.id);
+    }
+
+    void cleanup() { m_database.reset(); }
+
+    void syncsAfterRestartAndRenewsRejectedToken()
+    {
+        m_database->setWorkingOffline(true);
+        add(u"a"_s);
+        m_tokens = {u"expired"_s, m_ann.token};
+        restart();
+        WAIT_COMPARE(texts(*m_database), u"a");
+        QCOMPARE(m_requests.size(), 2);
+        QCOMPARE(m_requests.first().accountId(), m_ann.id);
+        QCOMPARE(m_requests.first().rejectedToken(), u"");
+        QCOMPARE(m_requests.last().rejectedToken(), u"expired");
+        compareServer(m_ann, u"a"_s);
+    }
+
+    void tokenOfOtherAccountStoresAndShowsNothing()
+    {
+        m_tokens = {m_bob.token};
+        m_database->signInAs(server(), m_bob.id);
+        add(u"bob"_s);
+        WAIT_COMPARE(texts(*m_database), u"bob");
+        m_database->signInAs(server(), m_ann.id);
+        add(u"ann"_s);
+        WAIT_VERIFY(m_database->needsSignIn());
+        QCOMPARE(texts(*m_database), u"ann*");
+        QCOMPARE(m_database->transferableCount(), 0);
+        compareServer(m_bob, u"bob"_s);
+
+        m_tokens = {m_ann.token};
+        m_database->signInAs(server(), m_ann.id);
+        WAIT_COMPARE(texts(*m_database), u"ann");
+        WAIT_VERIFY(!m_database->needsSignIn());
+    }
+
+    void unusableTokenBacksOff_data()
+    {
+        QTest::addColumn<QString>("token");
+        QTest::newRow("rejected") << u"wrong"_s;
+        QTest::newRow("empty") << QString();
+        QTest::newRow("line break") << u"a\r\nDaybook-Account: b"_s;
+    }
+
+    void unusableTokenBacksOff()
+    {
+        QFETCH(QString, token);
+        m_tokens = {token};
+        add(u"a"_s);
+        WAIT_VERIFY(m_database->syncError().contains(u"token") && !m_database->isSyncing() &&
+                    !m_database->isOnline());
+        QVERIFY(m_requests.size() <= 4);
+        QCOMPARE(texts(*m_database), u"a*");
+        m_tokens = {m_ann.token};
+        m_database->syncNow();
+        WAIT_COMPARE(texts(*m_database), u"a");
+    }
+
+    void lateTokenDoesNotReachNextAccount()
+    {
+        m_tokens.clear();
+        WAIT_COMPARE(m_requests.size(), 1);
+        m_database->signInAs(server(), m_bob.id);
+        add(u"bob"_s);
+        WAIT_COMPARE(m_requests.size(), 2);
+        m_requests.first().provide(m_ann.token);
+        m_requests.last().requireSignIn();
+        WAIT_VERIFY(m_database->needsSignIn());
+        QCOMPARE(texts(*m_database), u"bob*");
+
+        m_tokens = {m_bob.token};
+        m_database->signInAs(server(), m_bob.id);
+        WAIT_COMPARE(texts(*m_database), u"bob");
+    }
+
+    void rejectsInvalidInput_data()
+    {
+        QTest::addColumn<QString>("address");
+        QTest::addColumn<QString>("id");
+        QTest::newRow("no URL") << u"example.org"_s << u"1"_s;
+        QTest::newRow("no id") << u"http://127.0.0.1:1"_s << QString();
+        QTest::newRow("space in id") << u"http://127.0.0.1:1"_s << u"a b"_s;
+    }
+
+    void rejectsInvalidInput()
+    {
+        QFETCH(QString, address);
+        QFETCH(QString, id);
+        m_database->signInAs(address, id);
+        QCOMPARE(m_error.kind, ErrorKind::InvalidArgument);
+        QCOMPARE(m_database->accountId(), m_ann.id);
+    }
+
+    void otherAddressNeedsConfirmation()
+    {
+        const QString previous = u"http://127.0.0.1:1"_s;
+        m_tokens = {m_bob.token};
+        m_database->signInAs(previous, m_bob.id);
+        add(u"a"_s);
+        m_database->signInAs(server(), m_bob.id);
+        QCOMPARE(m_error.code, u"SERVER_MOVED");
+        m_database->changeServer(previous, server());
+        WAIT_COMPARE(texts(*m_database), u"a");
+        compareServer(m_bob, u"a"_s);
+    }
+
+    void removesOnlySyncedAccount()
+    {
+        m_database->setWorkingOffline(true);
+        add(u"secret"_s);
+        m_database->removeAccountData();
+        QCOMPARE(m_error.kind, ErrorKind::Stale);
+        m_database->setWorkingOffline(false);
+        WAIT_COMPARE(texts(*m_database), u"secret");
+        const DatabaseHandle handle = m_database->handle();
+        m_database->removeAccountData();
+        QVERIFY(m_database->needsSignIn());
+        WAIT_VERIFY(!Database().open(handle));
+    }
+
+    void snapshotRestoresUnsyncedRecordOfDestroyedFile()
+    {
+        m_tokens.clear();
+        add(u"a"_s);
+        restart();
+        WAIT_COMPARE(listSnapshots(path()).size(), 1);
+        m_database.reset();
+        QVERIFY(QFile::remove(path()));
+        QCOMPARE(Database().open(path(), {{notes}}).error().kind, ErrorKind::StoreCorrupt);
+
+        QVERIFY(Database::recover(path(), {{notes}}));
+        m_tokens = {m_ann.token};
+        restart();
+        m_database->signInAs(server(), m_ann.id);
+        WAIT_COMPARE(texts(*m_database), u"a");
+        compareServer(m_ann, u"a"_s);
+    }
+};
+
+DAYBOOK_TEST(TestOwnSignIn)
+
+} // namespace daybook::tst_ownsignin
+
+#include "tst_ownsignin.moc"
