@@ -1042,19 +1042,19 @@
     </message>
     <message>
         <source>the server must be a URL such as https://example.org</source>
-        <translation type="unfinished"></translation>
+        <translation>서버는 https://example.org 같은 URL이어야 합니다</translation>
     </message>
     <message>
         <source>the sign-in has provided no token in time</source>
-        <translation type="unfinished"></translation>
+        <translation>로그인에서 제한 시간 안에 토큰을 제공하지 않았습니다</translation>
     </message>
     <message>
         <source>the server has rejected a new token; sign in again</source>
-        <translation type="unfinished"></translation>
+        <translation>서버가 새 토큰을 거부했습니다. 다시 로그인하세요</translation>
     </message>
     <message>
         <source>this device has the account at %1; use that address, or confirm that the server has moved</source>
-        <translation type="unfinished"></translation>
+        <translation>이 기기에는 이 계정이 %1 주소로 저장되어 있습니다. 그 주소를 사용하거나 서버가 이전되었음을 확인하세요</translation>
     </message>
 </context>
 <context>
@@ -7919,7 +7919,7 @@ Write above and press Ctrl+Enter.</source>
     </message>
     <message>
         <source>Adjusted by the server</source>
-        <translation type="unfinished"></translation>
+        <translation>서버에서 조정됨</translation>
     </message>
 </context>
 <context>
@@ -8918,7 +8918,7 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>Not saved</source>
-        <translation type="unfinished"></translation>
+        <translation>저장되지 않음</translation>
     </message>
 </context>
 <context>

@@ -17,6 +17,7 @@
 #include <QComboBox>
 #include <QDragEnterEvent>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QProgressDialog>
 #include <QSemaphore>
 
@@ -110,6 +111,29 @@ private Q_SLOTS:
         save->click();
         WAIT_VERIFY(!editor);
         QCOMPARE(storedValue(unwrap(m_fixture->store->entry(m_id)).fields).thousandths(), 1500);
+    }
+
+    void editorFollowsEntryUntilItHasInput()
+    {
+        const auto setNoteElsewhere = [this](const QString &note) {
+            Database &database = m_fixture->application->database();
+            QVERIFY(database.update(unwrap(database.record(m_id)), {{u"note"_s, note}}));
+        };
+        driver().selectEntry(m_id);
+        QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
+        const QPointer editor = driver().dialog<EntryEditDialog>();
+        QVERIFY(editor);
+        setNoteElsewhere(u"first"_s);
+        QCOMPARE(childNamed<QPlainTextEdit>(*editor, "noteEdit")->toPlainText(), u"first");
+        QVERIFY(!editor->hasUnsavedChanges());
+
+        childNamed<QLineEdit>(*editor, "editorValue")->setText(u"1.5"_s);
+        setNoteElsewhere(u"second"_s);
+        editor->save();
+        WAIT_VERIFY(!editor);
+        const EntryFields stored = unwrap(m_fixture->store->entry(m_id)).fields;
+        QCOMPARE(storedValue(stored).thousandths(), 1500);
+        QCOMPARE(stored.note, u"second");
     }
 
     void rowEditKeepsInputUntilSaved()
