@@ -51,6 +51,7 @@ void reportSignInLater(Database &database, AccountFuture<SignInResult> future)
 Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<DatabaseInternals>(*this))
 {
     connect(&d->accounts(), &AccountManager::signedIn, this, &Database::signedIn);
+    connect(this, &Database::accountChanged, this, &Database::undoChanged);
 }
 
 Database::~Database() = default;
@@ -130,6 +131,10 @@ Result<void> Database::undo() { return isOpen() ? d->store().undo() : notOpenErr
 
 Result<void> Database::redo() { return isOpen() ? d->store().redo() : notOpenError(); }
 
+bool Database::canUndo() const { return isOpen() && d->store().undoState().undo; }
+
+bool Database::canRedo() const { return isOpen() && d->store().undoState().redo; }
+
 Result<void> Database::resolve(const Record &record, KeptVersion kept)
 {
     return isOpen() ? d->store().resolve(record, kept) : notOpenError();
@@ -175,7 +180,18 @@ bool Database::isOnline() const { return d->status().connection == ServiceStatus
 
 bool Database::isSyncing() const { return d->status().isBusy; }
 
-QString Database::syncError() const { return d->status().lastErrorDetail; }
+QString Database::syncError() const
+{
+    if (const ServiceStatus status = d->status(); !status.lastErrorCode.isEmpty())
+        return status.lastErrorDetail.isEmpty() ? status.lastErrorCode : status.lastErrorDetail;
+    const auto invalid = invalidRecords();
+    if (!invalid || invalid->isEmpty())
+        return {};
+    const InvalidRecord &first = invalid->constFirst();
+    return errorDetail(QT_TRANSLATE_NOOP("Error", "a change in %1 needs a newer version of the application, "
+                                                  "or violates the rule \"feed-page\": %2"))
+        .arg(first.collection, first.detail);
+}
 
 bool Database::isWorkingOffline() const { return d->isWorkingOffline(); }
 
@@ -223,6 +239,15 @@ void Database::changeServer(const QString &previous, const QString &next)
 }
 
 void Database::syncNow() { d->syncNow(); }
+
+void Database::repair()
+{
+    if (d->account().isLocalOnly())
+        return;
+    if (const auto requested = d->store().requestRepair(); !requested)
+        Q_EMIT failed(requested.error());
+    syncNow();
+}
 
 void Database::setWorkingOffline(bool offline) { d->setWorkingOffline(offline); }
 

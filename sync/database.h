@@ -52,6 +52,8 @@ class DAYBOOKSYNC_EXPORT Database final : public QObject
     Q_PROPERTY(bool online READ isOnline NOTIFY statusChanged)
     Q_PROPERTY(bool syncing READ isSyncing NOTIFY statusChanged)
     Q_PROPERTY(QString syncError READ syncError NOTIFY statusChanged)
+    Q_PROPERTY(bool canUndo READ canUndo NOTIFY undoChanged)
+    Q_PROPERTY(bool canRedo READ canRedo NOTIFY undoChanged)
     Q_PROPERTY(bool workingOffline READ isWorkingOffline WRITE setWorkingOffline NOTIFY workingOfflineChanged)
 
 public:
@@ -76,7 +78,7 @@ public:
     /// and fails with StoreBusy while the file is open.
     ///
     /// Synced records are downloaded again. After each account has become current, its lost unsynced changes
-    /// return from the snapshots; see DatabaseOptions::keepsSnapshots.
+    /// return from the snapshots; see DatabaseOptions::keepsSnapshots and recordsRestored().
     static Result<RecoveryReport> recover(const QString &path, const Schema &schema);
 
     // Records. Each change writes the record and its queued operation in one durable transaction.
@@ -127,6 +129,8 @@ public:
     /// Fails with Stale if another process has changed the same field.
     Result<void> undo();
     Result<void> redo(); ///< reverts the last undo() by the same rules
+    bool canUndo() const;
+    bool canRedo() const;
     /// Resolves the conflict of \p record in favor of \p kept. The other values are saved as a revision.
     /// Fails with Stale if the server's side has changed since \p record was read.
     Result<void> resolve(const Record &record, KeptVersion kept);
@@ -148,7 +152,9 @@ public:
     Q_INVOKABLE int transferableCount();
     bool isOnline() const; ///< true if the server has responded to the last request
     bool isSyncing() const;
-    QString syncError() const; ///< why the last request failed; empty after a success
+    /// Returns why the last request has failed, or else the problem of one of the invalidRecords(), or else
+    /// an empty string.
+    QString syncError() const;
     bool isWorkingOffline() const;
 
     /// \internal Returns the interface that Daybook's own programs use. It can change in any release.
@@ -187,6 +193,9 @@ public Q_SLOTS:
 
     /// Ends all backoffs and syncs immediately. Saves, reconnections and retries do not need this.
     void syncNow();
+    /// Downloads all records again and repairs the differences, for example after a backend has delivered
+    /// invalid records. Unsynced changes are kept, and are sent afterward. Reports errors through failed().
+    void repair();
     /// Suspends or resumes all background requests. The setting is not stored, and can be made before open().
     void setWorkingOffline(bool offline);
 
@@ -205,7 +214,11 @@ Q_SIGNALS:
     void recordsChanged(const QList<daybook::RecordId> &ids);
     void reloaded();      ///< Emitted if any record of the current account may have changed.
     void statusChanged(); ///< Emitted if the sync status or the username may have changed.
+    void undoChanged();   ///< Emitted if canUndo() or canRedo() may have changed.
     void workingOfflineChanged(bool offline);
+    /// Emitted after \p count records with unsynced changes have returned from the snapshots; see recover().
+    /// Tell the user, who may have discarded some of these changes after the snapshot.
+    void recordsRestored(qint64 count);
     /// Emitted when no change is ready or in flight and the pull has paused. Remaining changes wait for a
     /// backoff or for the user.
     void idle();

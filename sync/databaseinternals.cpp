@@ -83,6 +83,7 @@ Result<void> DatabaseInternals::Private::switchTo(const Account &account, Previo
     if (previousStore)
         previousStore->disconnect(&q);
     connect(store.get(), &RecordStore::recordsChanged, &q, &Database::recordsChanged);
+    connect(store.get(), &RecordStore::undoStateChanged, &q, &Database::undoChanged);
 
     if (!previous.isLocalOnly()) {
         // After a merge, the previous account refers to the new tokens.
@@ -214,6 +215,7 @@ Result<void> DatabaseInternals::openStore(const DatabaseHandle &handle)
         return alreadyOpenError();
     TRY_ASSIGN(d->store, RecordStore::open(handle));
     connect(d->store.get(), &RecordStore::recordsChanged, &d->q, &Database::recordsChanged);
+    connect(d->store.get(), &RecordStore::undoStateChanged, &d->q, &Database::undoChanged);
     Q_EMIT d->q.accountChanged();
     return {};
 }

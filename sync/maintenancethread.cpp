@@ -45,12 +45,15 @@ void MaintenanceThread::maintain()
     const auto unfinished = m_database.internals().accounts().hasUnfinishedTransfer();
     if (unfinished && *unfinished)
         transferRecords();
-    const auto task = [handle = m_database.handle(), account = m_database.internals().account(),
-                       keepsSnapshots = m_keepsSnapshots](const Progress &progress) -> Result<qint64> {
+    const auto task = [this, handle = m_database.handle(), account = m_database.internals().account()](
+                          const Progress &progress) -> Result<qint64> {
         TRY(AccountManager::resumeRemovals(handle));
         // Restore first, because a new snapshot can rotate out the last copy of a lost record.
         TRY_ASSIGN(const qint64 restoredCount, restoreLostRecords(handle, account, {}, progress));
-        if (keepsSnapshots)
+        if (restoredCount > 0)
+            QMetaObject::invokeMethod(
+                this, [this, restoredCount] { Q_EMIT m_database.recordsRestored(restoredCount); });
+        if (m_keepsSnapshots)
             TRY(createDailySnapshot(handle, handle.clock->now()));
         TRY(purgeExpiredData(handle, progress));
         return restoredCount;

@@ -1056,6 +1056,10 @@
         <source>this device has the account at %1; use that address, or confirm that the server has moved</source>
         <translation>이 기기에는 이 계정이 %1 주소로 저장되어 있습니다. 그 주소를 사용하거나 서버가 이전되었음을 확인하세요</translation>
     </message>
+    <message>
+        <source>a change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot;: %2</source>
+        <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 규칙을 위반합니다: %2</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
@@ -8920,6 +8924,10 @@ Last error: %2 %3</source>
         <source>Not saved</source>
         <translation>저장되지 않음</translation>
     </message>
+    <message>
+        <source>Outdated</source>
+        <translation>이전 버전</translation>
+    </message>
 </context>
 <context>
     <name>daybook::RecurrenceController</name>
@@ -11858,6 +11866,13 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Try the Sample &amp;Data</source>
         <translation>예제 데이터 둘러보기(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::WidgetBinding</name>
+    <message>
+        <source>the %1 must be an item of the list</source>
+        <translation>%1은(는) 목록에 있는 항목이어야 합니다</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "sync/internal/errordetail.h"
 
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace daybook {
 
@@ -74,6 +75,11 @@ Result<QVariant> parsedNumber(const Field &field, const QString &text,
     bool isLocal = false;
     bool isPlain = false;
     const Number local = (QLocale().*parse)(text, &isLocal);
+    // Digits are never grouped after a leading zero, so "0,125" is not 125 in English.
+    static const QRegularExpression leadingZero(uR"(^\D?0+(\D))"_s);
+    if (const auto match = leadingZero.match(text);
+        match.hasMatch() && match.captured(1) == QLocale().groupSeparator())
+        isLocal = false;
     const Number other = (plain.*parse)(text, &isPlain);
     const QVariant example = field.type == Field::Integer ? QVariant(1234LL) : QVariant(1234.5);
     if (!isLocal && !isPlain)
@@ -152,8 +158,25 @@ QString inputText(const Record &record, const QString &name)
     return valueText(record.value(name));
 }
 
+QVariantMap inputTexts(const Record &record)
+{
+    QVariantMap texts;
+    for (const Field &field : record.collection.fields)
+        texts.insert(field.name, inputText(record, field.name));
+    return texts;
+}
+
+QString syncStateName(const Record &record)
+{
+    return isGone(record) ? "deleted"_L1 : name(record.sync.state);
+}
+
 Result<FieldValue> parseInput(const Field &field, const QVariant &input)
 {
+    if (field.type == Field::Date &&
+        input.typeId() == QMetaType::QDateTime) // Its date depends on a time zone.
+        return Error{ErrorKind::InvalidArgument,
+                     u"the %1 has no time; pass a QDate, or text such as 2026-12-31"_s.arg(field.name)};
     if (input.typeId() != QMetaType::QString)
         return field.fromVariant(unwrappedScriptValue(field, input));
     TRY_ASSIGN(const QVariant parsed, parsedText(field, input.toString()));

@@ -10,18 +10,6 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QVariantMap inputTexts(const Record &record)
-{
-    QVariantMap texts;
-    for (const Field &field : record.collection.fields)
-        texts.insert(field.name, inputText(record, field.name));
-    return texts;
-}
-
-} // namespace
-
 struct RecordEditor::Private
 {
     struct Change
@@ -38,7 +26,8 @@ struct RecordEditor::Private
     void reload();
     void update();
     Result<void> save();
-    bool finish(const Result<void> &result);
+    bool perform(const std::function<Result<void>()> &action);
+    bool isAdjustedByServer() const;
     void setError(const Error &next);
 
     RecordEditor &q;
@@ -47,6 +36,7 @@ struct RecordEditor::Private
     Record latest = {};
     Record base = {}; ///< `latest`, except for the changed fields, which are as the user has seen them
     QMap<QString, Change> changes = {};
+
     Error error = {};
 };
 
@@ -144,6 +134,13 @@ QVariantMap RecordEditor::serverTexts() const
                                       : QVariantMap();
 }
 
+QString RecordEditor::syncState() const
+{
+    return d->latest.id.isNull() ? u"unsaved"_s : syncStateName(d->latest);
+}
+
+QString RecordEditor::syncError() const { return d->latest.rejectionReason; }
+
 bool RecordEditor::isModified() const { return !d->changes.isEmpty(); }
 
 Error RecordEditor::error() const { return d->error; }
@@ -176,33 +173,48 @@ void RecordEditor::setValue(const QString &field, const QVariant &value)
     d->update();
 }
 
-bool RecordEditor::submit() { return d->finish(d->save()); }
-
-void RecordEditor::revert() { d->finish({}); }
-
-bool RecordEditor::remove()
+void RecordEditor::setInvalid(const QString &field, const QString &reason)
 {
-    return d->finish(d->isOpen() ? d->database->remove(d->latest) : notOpenError());
+    d->changes.insert(field, {Error{ErrorKind::InvalidArgument, reason}});
+    d->update();
+}
+
+bool RecordEditor::submit()
+{
+    return d->perform([this] { return d->save(); });
+}
+
+void RecordEditor::revert()
+{
+    d->changes.clear();
+    d->reload();
+    d->setError({});
 }
 
 bool RecordEditor::keepLocal()
 {
-    return d->finish(d->isOpen() ? d->database->resolve(d->latest, KeptVersion::Local) : notOpenError());
-}
-
-bool RecordEditor::keepRemote()
-{
-    return d->finish(d->isOpen() ? d->database->resolve(d->latest, KeptVersion::Remote) : notOpenError());
+    return (!isModified() || submit()) &&
+           d->perform([this] { return d->database->resolve(d->latest, KeptVersion::Local); });
 }
 
 bool RecordEditor::retry()
 {
-    return d->finish(d->isOpen() ? d->database->retry(d->latest.id) : notOpenError());
+    return (!isModified() || submit()) && d->perform([this] { return d->database->retry(d->latest.id); });
+}
+
+bool RecordEditor::keepRemote()
+{
+    return d->perform([this] { return d->database->resolve(d->latest, KeptVersion::Remote); });
 }
 
 bool RecordEditor::discard()
 {
-    return d->finish(d->isOpen() ? d->database->discard(d->latest.id) : notOpenError());
+    return d->perform([this] { return d->database->discard(d->latest.id); });
+}
+
+bool RecordEditor::remove()
+{
+    return d->perform([this] { return d->database->remove(d->latest); });
 }
 
 Record RecordEditor::Private::blankRecord() const
@@ -225,6 +237,7 @@ void RecordEditor::Private::start(const Record &record)
     if (!record.collection.name.isEmpty())
         collection = record.collection.name;
     latest = record;
+
     changes.clear();
     setError({});
     update();
@@ -244,11 +257,23 @@ void RecordEditor::Private::load(const RecordId &id)
 void RecordEditor::Private::reload()
 {
     const Result<Record> stored = latest.id.isNull() || !isOpen() ? latest : database->record(latest.id);
-    if (stored)
+    if (stored) {
+        if (stored->fields != latest.fields && !changes.isEmpty() && isAdjustedByServer())
+            base = *stored;
         latest = *stored;
-    else if (stored.error().kind == ErrorKind::NotFound)
+    } else if (stored.error().kind == ErrorKind::NotFound) {
         latest.deleted = true;
+        latest.sync = {};
+    }
     update();
+}
+
+/// Returns true if the last change of the record is the server's adjustment of the merge base.
+bool RecordEditor::Private::isAdjustedByServer() const
+{
+    const auto revisions = database->revisions(latest.id);
+    const Revision last = revisions ? revisions->value(0) : Revision();
+    return last.reason == RevisionReason::AdjustedByServer && last.fields == base.fields;
 }
 
 /// Lets the unchanged fields follow `latest`, and notifies the form and the models.
@@ -271,23 +296,39 @@ void RecordEditor::Private::update()
 
 Result<void> RecordEditor::Private::save()
 {
-    if (!isOpen())
-        return notOpenError();
     for (const Change &change : std::as_const(changes))
         TRY(change.value);
     RecordStore &store = database->internals().store();
-    if (!latest.id.isNull()) {
-        TRY(store.checkOwner(base));
-        const auto version = base.server ? std::optional(base.server->version) : std::nullopt;
-        return store.update({base.id, base.fields, version, editedRecord().fields});
+    const Fields fields = editedRecord().fields;
+    if (latest.id.isNull()) {
+        TRY_ASSIGN(latest.id, store.create(collection, fields));
+        return {};
     }
-    TRY_ASSIGN(latest.id, store.create(collection, editedRecord().fields));
-    return {};
+    TRY(store.checkOwner(base));
+    const auto stored = store.record(base.id);
+    const bool isDeleted = stored ? stored->deleted : stored.error().kind == ErrorKind::NotFound;
+    const bool wasShown = !base.fields.isEmpty(); // An id without a record has no fields.
+    if (isDeleted && wasShown && !changes.isEmpty()) {
+        TRY(store.insert(collection, {{base.id, fields}},
+                         {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
+        return {};
+    }
+    const auto version = base.server ? std::optional(base.server->version) : std::nullopt;
+    return store.update({base.id, base.fields, version, fields});
 }
 
-bool RecordEditor::Private::finish(const Result<void> &result)
+/// Runs \p action, which ends the changes if it succeeds.
+bool RecordEditor::Private::perform(const std::function<Result<void>()> &action)
 {
+    const auto restore = [this, editor = QPointer(&q), before = std::tuple(latest, base, changes)] {
+        if (!editor)
+            return;
+        std::tie(latest, base, changes) = before;
+        update();
+    };
+    const Result<void> result = isOpen() ? action() : notOpenError();
     if (result) {
+        database->internals().store().onRollback(restore);
         changes.clear();
         reload();
     }

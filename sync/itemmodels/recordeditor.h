@@ -22,6 +22,8 @@ class DAYBOOKSYNC_EXPORT RecordEditor : public QObject
     Q_PROPERTY(QVariantMap values READ values NOTIFY changed)
     Q_PROPERTY(QVariantMap texts READ texts NOTIFY changed)
     Q_PROPERTY(QVariantMap serverTexts READ serverTexts NOTIFY changed)
+    Q_PROPERTY(QString syncState READ syncState NOTIFY changed)
+    Q_PROPERTY(QString syncError READ syncError NOTIFY changed)
     Q_PROPERTY(bool modified READ isModified NOTIFY changed)
     Q_PROPERTY(daybook::Error error READ error NOTIFY errorChanged)
 
@@ -50,8 +52,11 @@ public:
     /// Returns each field as text for a line edit: the user's input if it was text, or else the exact value.
     /// Numbers and dates have the default locale, times are in ISO 8601, and commas separate a set.
     QVariantMap texts() const;
-    /// Works like texts() for the server's side of a conflict. Empty if the server does not have the record.
+    /// Works like texts() for the last known server state, which is the other side of a conflict.
+    /// Empty if the server does not have the record.
     QVariantMap serverTexts() const;
+    QString syncState() const; ///< like RecordModel::SyncStateRole; `unsaved` for a new record
+    QString syncError() const; ///< Record::rejectionReason
     bool isModified() const;
     /// Returns why the last action has failed. Error::detail is empty after a success.
     Error error() const;
@@ -63,18 +68,23 @@ public Q_SLOTS:
     /// Changes \p field, without saving it. Accepts the types of Field::fromVariant(), and text in the form
     /// of texts(). Empty text removes the value. Invalid input is kept, and makes submit() fail.
     void setValue(const QString &field, const QVariant &value);
-    /// Saves all changes or none. On failure, keeps them, sets error() and returns false. After saving a new
-    /// record, the editor edits that record.
+    /// Makes submit() fail with \p reason until \p field gets a value, for input that a form cannot convert.
+    void setInvalid(const QString &field, const QString &reason);
+    /// Saves all changes or none. On failure, keeps them, sets error() and returns false. They also return if
+    /// a surrounding Database::transaction() fails.
+    ///
+    /// After saving a new record, the editor edits that record. If the record has been deleted during the
+    /// edit, it is restored; the deletion of another device then becomes a conflict.
     bool submit();
     void revert(); ///< Discards the changes.
 
-    // These functions act on record(), and report like submit(). On success, they discard the changes.
+    // These functions act on record(), and report like submit().
 
-    bool remove();     ///< see Database::remove()
-    bool keepLocal();  ///< resolves a conflict with KeptVersion::Local; see Database::resolve()
-    bool keepRemote(); ///< resolves a conflict with KeptVersion::Remote
-    bool retry();      ///< see Database::retry()
-    bool discard();    ///< see Database::discard()
+    bool keepLocal();  ///< Submits, and resolves a conflict with KeptVersion::Local; see Database::resolve().
+    bool retry();      ///< Submits, and calls Database::retry().
+    bool keepRemote(); ///< Discards the changes, and resolves a conflict with KeptVersion::Remote.
+    bool discard();    ///< Discards the changes, and calls Database::discard().
+    bool remove();     ///< Discards the changes, and calls Database::remove().
 
 Q_SIGNALS:
     void changed(); ///< Emitted if the record or a value may have changed.

@@ -29,9 +29,6 @@ QString syncStateLabel(SyncState state)
     return RecordModel::tr("Pending");
 }
 
-/// Returns true if \p record no longer exists, and has a row only because of its editor.
-bool isGone(const Record &record) { return record.deleted && !isUnsynced(record.sync.state); }
-
 bool isContainerField(const Field &field)
 {
     return field.type == Field::TextSet || field.type == Field::Map || field.type == Field::Json;
@@ -165,7 +162,8 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     const bool isDraft = d->drafts.contains(shown->id);
     switch (role) {
     case RecordIdRole: return shown->id.toString();
-    case SyncStateRole: return QString(isDraft ? "unsaved"_L1 : name(shown->sync.state));
+    case SyncStateRole: return isDraft ? u"unsaved"_s : syncStateName(*shown);
+    case TextsRole: return inputTexts(*shown);
     case SyncTextRole: return d->syncText(*shown);
     case SyncErrorRole: return shown->rejectionReason;
     case IsDeletedRole: return shown->deleted;
@@ -227,6 +225,7 @@ QHash<int, QByteArray> RecordModel::roleNames() const
     names.insert({{RecordIdRole, "recordId"},
                   {SyncStateRole, "syncState"},
                   {SyncTextRole, "syncText"},
+                  {TextsRole, "texts"},
                   {SyncErrorRole, "syncError"},
                   {IsDeletedRole, "isDeleted"}});
     for (int column = 0; column < syncStateColumn(); ++column)
@@ -307,12 +306,11 @@ bool RecordModel::submit()
 
 void RecordModel::revert()
 {
-    if (d->drafts.isEmpty())
-        return;
-    QList<RecordId> rowIds = ids();
-    rowIds.removeIf([this](const RecordId &id) { return d->drafts.contains(id); });
-    setIds(rowIds);
-    d->drafts.clear();
+    // A view calls this function for Esc in any cell, which must not discard the input in other cells.
+    for (const QList<Record> drafts = d->drafts.values(); const Record &draft : drafts) {
+        if (draft.fields == d->initialFields())
+            removeRow(rowOf(draft.id));
+    }
 }
 
 /// Qt's editors and QML's bindings discard their input for each reported cell or role, even if it is equal.
@@ -380,6 +378,8 @@ QString RecordModel::Private::syncText(const Record &record) const
 {
     if (drafts.contains(record.id))
         return tr("Not saved");
+    if (record.sync.errorCode == clientcode::outdated)
+        return tr("Outdated");
     return isGone(record) ? tr("Deleted") : syncStateLabel(record.sync.state);
 }
 
@@ -447,7 +447,8 @@ void RecordModel::Private::emitRecordChanged(int row, const Record &previous)
         if (const QModelIndex cell = q.index(row, column);
             current.fields.value(name) != previous.fields.value(name))
             Q_EMIT q.dataChanged(
-                cell, cell, {Qt::DisplayRole, Qt::EditRole, Qt::CheckStateRole, FirstFieldRole + column});
+                cell, cell,
+                {Qt::DisplayRole, Qt::EditRole, Qt::CheckStateRole, TextsRole, FirstFieldRole + column});
     }
     // A saved draft gets an account.
     if (current.sync != previous.sync || current.deleted != previous.deleted ||

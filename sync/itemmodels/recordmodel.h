@@ -23,15 +23,16 @@ class DAYBOOKSYNC_EXPORT RecordModel : public AbstractRecordModel
 
 public:
     /// The roles in roleNames() have the same value in every column of a row. dataChanged() reports a field's
-    /// role for the column of that field, and the other roles for syncStateColumn().
+    /// role and TextsRole for the column of that field, and the other roles for syncStateColumn().
     enum Role {
         RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
-        SyncStateRole,               ///< `syncState`: the name() of the SyncState, such as `conflict`
+        SyncStateRole,               ///< `syncState`: the name() of the SyncState, `unsaved` or `deleted`
         SyncTextRole,                ///< `syncText`: a short, translated label for the state
         SyncErrorRole,               ///< `syncError`: Record::rejectionReason
-        IsDeletedRole,               ///< `isDeleted`: true for a deletion; see Query::including()
-        SyncStatusRole,              ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
-        EditorRole, ///< makes setData() submit a `RecordEditor *` for the cell; for delegates
+        TextsRole,      ///< `texts`: each field as text in the default locale; see RecordEditor::texts()
+        IsDeletedRole,  ///< `isDeleted`: true for a deletion; see Query::including()
+        SyncStatusRole, ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
+        EditorRole,     ///< makes setData() submit a `RecordEditor *` for the cell; for delegates
         /// `FirstFieldRole + n` has the name and the value of the field in column n. An absent text is
         /// empty, and an absent Boolean is false.
         FirstFieldRole,
@@ -78,7 +79,7 @@ public:
 public Q_SLOTS:
     /// Emits saveFailed() and returns false if an inserted row has input but is still invalid.
     bool submit() override;
-    void revert() override; ///< Removes the inserted rows that have not been saved.
+    void revert() override; ///< Removes the inserted rows that have no input.
 
 Q_SIGNALS:
     void databaseChanged();

@@ -26,7 +26,7 @@ QString reasonInJson(const QJsonValue &value)
     }
     if (!value.isObject())
         return value.toString();
-    for (const auto name : {"detail"_L1, "message"_L1, "msg"_L1, "error"_L1, "title"_L1})
+    for (const auto name : {"detail"_L1, "message"_L1, "msg"_L1, "error"_L1, "errors"_L1, "title"_L1})
         if (QString reason = reasonInJson(value[name]); !reason.isEmpty())
             return reason;
     return {};

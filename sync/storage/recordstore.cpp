@@ -184,6 +184,7 @@ struct RecordStore::Private
     UndoHistory history;
     Progress progress;
     StoreTransaction *current = nullptr;
+    QList<std::function<void()>> rollbackHandlers = {}; ///< latest first
     bool flushesEachCommit = true;
     bool isUndoEnabled = true;
 };
@@ -315,10 +316,24 @@ Result<void> RecordStore::Private::writeInBatches(const QList<RecordId> &ids, co
 
 Result<void> RecordStore::runTransaction(const std::function<Result<void>()> &work)
 {
-    return d->write([&work](Transaction &, WriteEffects &effects) {
+    const bool isOutermost = !d->current;
+    const Result<void> result = d->write([&work](Transaction &, WriteEffects &effects) {
         effects.isTransaction = true;
         return work();
     });
+    if (isOutermost) {
+        for (const auto handlers = std::exchange(d->rollbackHandlers, {}); const auto &handler : handlers) {
+            if (!result)
+                handler();
+        }
+    }
+    return result;
+}
+
+void RecordStore::onRollback(const std::function<void()> &handler)
+{
+    if (d->current)
+        d->rollbackHandlers.prepend(handler);
 }
 
 Result<void> RecordStore::setFlushesEachCommit(bool enabled)

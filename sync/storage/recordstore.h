@@ -69,6 +69,9 @@ public:
         });
     }
 
+    /// Calls \p handler if the running transaction() fails, after its rollback. Does nothing outside of one.
+    void onRollback(const std::function<void()> &handler);
+
     /// Adds a record and returns its id. The record survives a power failure once the function has returned.
     ///
     /// See Field for the types of \p values. Fails if \p collection is unknown. If a value is invalid or too

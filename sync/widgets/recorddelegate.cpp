@@ -6,6 +6,7 @@
 #include <QAbstractItemView>
 #include <QAbstractProxyModel>
 #include <QItemEditorFactory>
+#include <QTimer>
 
 namespace daybook {
 
@@ -67,6 +68,23 @@ QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
 {
     // Only text can represent every value, including an absent one.
     return QItemEditorFactory::defaultFactory()->createEditor(QMetaType::QString, parent);
+}
+
+void RecordDelegate::destroyEditor(QWidget *editor, const QModelIndex &index) const
+{
+    // The row still exists at this point, and a model must not change while it reports a removal.
+    if (RecordEditor *recordEditor = recordEditorOf(editor); recordEditor && recordEditor->isModified()) {
+        recordEditor->setParent(parent());
+        const QPersistentModelIndex shown = index;
+        const QPersistentModelIndex cell = sourceIndex(index);
+        QTimer::singleShot(0, recordEditor, [recordEditor, shown, cell] {
+            if (!shown.isValid() && cell.isValid() && recordEditor->isModified())
+                const_cast<QAbstractItemModel *>(cell.model())
+                    ->setData(cell, QVariant::fromValue(recordEditor), RecordModel::EditorRole);
+            recordEditor->deleteLater();
+        });
+    }
+    SyncBadgeDelegate::destroyEditor(editor, index);
 }
 
 void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const

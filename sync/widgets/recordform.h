@@ -8,20 +8,19 @@ namespace daybook {
 
 /// Connects input widgets to the fields of a RecordEditor. Use it instead of QDataWidgetMapper.
 ///
-/// Only a change of a widget changes its field, so a widget that rounds or limits a value does not alter the
+/// Only a change of a widget changes its field, so a widget that rounds a value does not alter the
 /// record. The other widgets follow the editor. Save with RecordEditor::submit().
 ///
 /// | Widget | Content |
 /// | --- | --- |
-/// | QLineEdit, QPlainTextEdit, QTextEdit | The text of RecordEditor::texts(). Empty text removes the value.
-/// | | QSpinBox, QDoubleSpinBox | Empty if the value is absent. Emptying the box removes the value. | |
-/// QDateEdit, QDateTimeEdit | Local time. Empty if the value is absent; input then starts at the current
-/// date. | | QComboBox | The item whose Qt::UserRole, or else whose text, is the value; empty if there is
-/// none. | | Any other | Its `USER` property, which needs a `NOTIFY` signal. |
+/// | Line edit, text edit | The text of RecordEditor::texts(). Empty text removes the value. |
+/// | Spin box | Empty if the value is absent. Its range is extended to a stored value. |
+/// | Date or time edit | Local time; empty if absent. A QDateEdit and a QTimeEdit can share a field. |
+/// | Combo box | The item whose Qt::UserRole, or else whose text, is the value; otherwise empty. |
+/// | Any other | Its `USER` property, which needs a `NOTIFY` signal. |
 ///
-/// A combo box that lists a RecordModel therefore stores the id of a record. It changes its field only when
-/// the user chooses an item or types, and not if its items change. If a date editor has a
-/// `specialValueText`, its minimum means that the value is absent.
+/// A combo box that lists a RecordModel therefore stores the id of a record. A change of its items never
+/// changes the field. If a date editor has a `specialValueText`, its minimum means that the value is absent.
 class DAYBOOKSYNC_WIDGETS_EXPORT RecordForm final : public QObject
 {
     Q_OBJECT

@@ -68,7 +68,35 @@ void fillDateEdit(QDateTimeEdit &edit, const QVariant &value)
 {
     if (edit.specialValueText().trimmed().isEmpty())
         edit.setSpecialValueText(value.isNull() ? u" "_s : QString());
-    edit.setDateTime(value.isNull() ? edit.minimumDateTime() : value.toDateTime().toLocalTime());
+    const QDateTime local = value.toDateTime().toLocalTime();
+    const int type = valueProperty(edit).typeId();
+    // A QDateEdit and a QTimeEdit work in UTC, so they must not receive a QDateTime.
+    if (value.isNull())
+        edit.setDateTime(edit.minimumDateTime());
+    else if (value.typeId() == QMetaType::QDate)
+        edit.setDate(value.toDate());
+    else if (type == QMetaType::QDate)
+        edit.setDate(local.date());
+    else if (type == QMetaType::QTime)
+        edit.setTime(local.time());
+    else
+        edit.setDateTime(local);
+}
+
+/// Returns the value of \p edit for \p field. If it shows only a part of a time, \p current provides the
+/// rest.
+QVariant dateEditValue(const QDateTimeEdit &edit, const Field *field, const QDateTime &current)
+{
+    if (showsAbsentDate(edit))
+        return {};
+    if (field && field->type == Field::Date)
+        return edit.date();
+    const QDateTime local = current.isValid() ? current.toLocalTime() : QDate::currentDate().startOfDay();
+    switch (valueProperty(edit).typeId()) {
+    case QMetaType::QDate: return QDateTime(edit.date(), local.time());
+    case QMetaType::QTime: return QDateTime(local.date(), edit.time());
+    default: return edit.dateTime();
+    }
 }
 
 } // namespace
@@ -95,31 +123,60 @@ WidgetBinding::WidgetBinding(RecordEditor &editor, QString field, QWidget &widge
     }
 }
 
-/// A combo box selects another item by itself if its items change, so only the user's actions are input.
+/// A combo box selects another item by itself if its items change. That is not input.
 void WidgetBinding::bindComboBox(QComboBox &comboBox)
 {
-    connect(&comboBox, &QComboBox::activated, this, &WidgetBinding::storeInput);
-    if (comboBox.isEditable())
-        connect(comboBox.lineEdit(), &QLineEdit::textEdited, this, &WidgetBinding::storeInput);
-    const QAbstractItemModel *items = comboBox.model();
-    connect(items, &QAbstractItemModel::rowsInserted, this, &WidgetBinding::fill);
-    connect(items, &QAbstractItemModel::rowsRemoved, this, &WidgetBinding::fill);
-    connect(items, &QAbstractItemModel::layoutChanged, this, &WidgetBinding::fill);
-    connect(items, &QAbstractItemModel::modelReset, this, &WidgetBinding::fill);
+    connect(&comboBox, &QComboBox::currentIndexChanged, this, &WidgetBinding::storeInput);
+    connect(&comboBox, &QComboBox::editTextChanged, this, &WidgetBinding::storeInput);
+    const auto bracket = [this, items = comboBox.model()](auto before, auto after) {
+        connect(items, before, this, [this] { m_isUpdating = true; });
+        connect(items, after, this, [this] {
+            m_isUpdating = false;
+            fill();
+        });
+    };
+    bracket(&QAbstractItemModel::rowsAboutToBeInserted, &QAbstractItemModel::rowsInserted);
+    bracket(&QAbstractItemModel::rowsAboutToBeRemoved, &QAbstractItemModel::rowsRemoved);
+    bracket(&QAbstractItemModel::layoutAboutToBeChanged, &QAbstractItemModel::layoutChanged);
+    bracket(&QAbstractItemModel::modelAboutToBeReset, &QAbstractItemModel::modelReset);
 }
 
-QVariant WidgetBinding::input() const
+/// Returns no value if the widget shows input that the field cannot store.
+std::optional<QVariant> WidgetBinding::input() const
 {
     if (const auto *comboBox = qobject_cast<QComboBox *>(&m_widget)) {
-        const int row = comboBox->findText(comboBox->currentText());
-        const bool isCurrentItem = comboBox->currentText() == comboBox->itemText(comboBox->currentIndex());
-        if (isCurrentItem || row >= 0)
-            return itemValue(*comboBox, isCurrentItem ? comboBox->currentIndex() : row);
+        const QString text = comboBox->currentText();
+        const int row = text == comboBox->itemText(comboBox->currentIndex()) ? comboBox->currentIndex()
+                                                                             : comboBox->findText(text);
+        if (row >= 0)
+            return itemValue(*comboBox, row);
+        const bool listsReferences = comboBox->itemData(0).isValid();
+        if (listsReferences && !text.isEmpty())
+            return std::nullopt;
     }
-    const auto *dateEdit = qobject_cast<QDateTimeEdit *>(&m_widget);
-    if (isEmptySpinBox(m_widget) || (dateEdit && showsAbsentDate(*dateEdit)))
-        return {};
-    return valueProperty(m_widget).read(&m_widget);
+    if (const auto *dateEdit = qobject_cast<QDateTimeEdit *>(&m_widget)) {
+        const Record record = m_editor.record();
+        return dateEditValue(*dateEdit, record.collection.field(m_field),
+                             m_editor.values().value(m_field).toDateTime());
+    }
+    return isEmptySpinBox(m_widget) ? QVariant() : valueProperty(m_widget).read(&m_widget);
+}
+
+/// Extends the range of a spin box to \p value, so that it does not show its limit instead. Restores the
+/// range that an earlier call has extended.
+void WidgetBinding::fitRange(const QVariant &value)
+{
+    if (m_extendedLimit)
+        m_widget.setProperty(m_extendedLimit, m_originalLimit);
+    m_extendedLimit = nullptr;
+    if (!value.isNull() && value.toDouble() > m_widget.property("maximum").toDouble())
+        m_extendedLimit = "maximum";
+    else if (!value.isNull() && value.toDouble() < m_widget.property("minimum").toDouble())
+        m_extendedLimit = "minimum";
+    if (m_extendedLimit) {
+        m_originalLimit = m_widget.property(m_extendedLimit);
+        m_widget.setProperty(m_extendedLimit, value);
+    }
 }
 
 void WidgetBinding::storeInput()
@@ -127,19 +184,25 @@ void WidgetBinding::storeInput()
     if (m_isUpdating)
         return;
     // A spin box also reports an unchanged value after Enter. QVariant compares doubles only approximately.
-    const QVariant value = input();
-    const QVariant previous = std::exchange(m_lastInput, value);
-    if (value == previous && value.toString() == previous.toString())
+    const std::optional<QVariant> value = input();
+    const std::optional<QVariant> previous = std::exchange(m_lastInput, value);
+    if (value == previous &&
+        value.value_or(QVariant()).toString() == previous.value_or(QVariant()).toString())
         return;
     m_isUpdating = true;
-    m_editor.setValue(m_field, value);
+    if (value)
+        m_editor.setValue(m_field, *value);
+    else
+        m_editor.setInvalid(m_field, tr("the %1 must be an item of the list").arg(m_field));
     m_isUpdating = false;
     m_shown.second = m_editor.texts().value(m_field).toString();
 }
 
 void WidgetBinding::follow()
 {
-    if (m_shown != std::pair(m_editor.recordId(), m_editor.texts().value(m_field).toString()))
+    const bool hasDiscardedInput = !m_lastInput && !m_editor.isModified();
+    if (hasDiscardedInput ||
+        m_shown != std::pair(m_editor.recordId(), m_editor.texts().value(m_field).toString()))
         fill();
 }
 
@@ -151,6 +214,9 @@ void WidgetBinding::fill()
     const QVariant value = m_editor.values().value(m_field);
     const QString text = m_editor.texts().value(m_field).toString();
     m_shown = {m_editor.recordId(), text};
+    if (const Record record = m_editor.record();
+        !record.collection.fields.isEmpty() && !record.collection.field(m_field))
+        qWarning("RecordForm: the collection has no field %ls", qUtf16Printable(m_field));
     const QMetaProperty property = valueProperty(m_widget);
     if (auto *comboBox = qobject_cast<QComboBox *>(&m_widget)) {
         fillComboBox(*comboBox, value, text);
@@ -158,10 +224,14 @@ void WidgetBinding::fill()
         fillDateEdit(*dateEdit, value);
     } else if (property.typeId() == QMetaType::QString) {
         property.write(&m_widget, text);
+    } else if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(&m_widget)) {
+        const bool fitsType = property.typeId() != QMetaType::Int || value.toInt() == value.toDouble();
+        fitRange(fitsType ? value : QVariant());
+        property.write(spinBox, value.isValid() ? value : QVariant(property.metaType()));
+        if (value.isNull() || !fitsType)
+            spinBox->clear();
     } else {
         property.write(&m_widget, value.isValid() ? value : QVariant(property.metaType()));
-        if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(&m_widget); spinBox && value.isNull())
-            spinBox->clear();
     }
     m_lastInput = input();
 }
@@ -176,7 +246,10 @@ bool WidgetBinding::eventFilter(QObject *watched, QEvent *event)
     // An empty date editor accepts no typing, and would step from its minimum, which is in 1752 by default.
     auto *dateEdit = startsDateInput(*event) ? qobject_cast<QDateTimeEdit *>(watched) : nullptr;
     if (dateEdit && dateEdit->isEnabled() && !dateEdit->isReadOnly() && showsAbsentDate(*dateEdit)) {
-        dateEdit->setDate(QDate::currentDate());
+        if (qobject_cast<QTimeEdit *>(dateEdit))
+            dateEdit->setTime(QTime(12, 0));
+        else
+            dateEdit->setDate(QDate::currentDate());
         dateEdit->setSelectedSection(dateEdit->sectionAt(0));
     }
     return QObject::eventFilter(watched, event);

@@ -24,15 +24,18 @@ private Q_SLOTS:
 
 private:
     void bindComboBox(QComboBox &comboBox);
-    QVariant input() const;
+    std::optional<QVariant> input() const;
+    void fitRange(const QVariant &value);
     void follow();
     void fill();
 
     RecordEditor &m_editor;
     QString m_field;
     QWidget &m_widget;
-    std::pair<QString, QString> m_shown; ///< the record id and the text of the field that the widget shows
-    QVariant m_lastInput;                ///< the input() after the last change of either side
+    std::pair<QString, QString> m_shown;   ///< the record id and the text of the field that the widget shows
+    const char *m_extendedLimit = nullptr; ///< the property that fitRange() has changed
+    QVariant m_originalLimit;
+    std::optional<QVariant> m_lastInput; ///< the input() after the last change of either side
     bool m_isUpdating = false;           ///< set while one side changes the other
 };
 

@@ -136,6 +136,21 @@ private Q_SLOTS:
         QCOMPARE(stored.note, u"second");
     }
 
+    void editorRestoresEntryThatWasDeletedMeanwhile()
+    {
+        driver().selectEntry(m_id);
+        QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
+        const QPointer editor = driver().dialog<EntryEditDialog>();
+        QVERIFY(editor);
+        childNamed<QLineEdit>(*editor, "editorValue")->setText(u"1.5"_s);
+        QVERIFY(m_fixture->store->remove(QList{m_id}));
+        editor->save();
+        WAIT_VERIFY(!editor);
+        const Entry stored = unwrap(m_fixture->store->entry(m_id));
+        QVERIFY(!stored.deleted);
+        QCOMPARE(storedValue(stored.fields).thousandths(), 1500);
+    }
+
     void rowEditKeepsInputUntilSaved()
     {
         const RecordId id = showValues(u"kg"_s, {testtrackers::quantity("72", "kg")}).constFirst();

@@ -1,4 +1,5 @@
 #include "sync/database.h"
+#include "sync/itemmodels/recordeditor.h"
 #include "sync/storage/snapshots/snapshotfolder.h"
 #include "tests/support/referenceserver.h"
 #include "tests/support/testing.h"
@@ -100,7 +101,8 @@ private Q_SLOTS:
     void init()
     {
         m_folder.emplace();
-        QVERIFY(m_server.emplace().start());
+        QVERIFY(m_server.emplace().start("require(fields['text'] != 'spam', 'No spam, please.'); "
+                                         "fields.update(text=fields['text'].strip(), createdBy='backend')"));
         m_ann = createUser(u"ann"_s);
         m_bob = createUser(u"bob"_s);
         m_tokens = {m_ann.token};
@@ -185,6 +187,52 @@ private Q_SLOTS:
         WAIT_COMPARE(texts(*m_database), u"bob");
     }
 
+    void adjustmentDuringTypingIsNoConflict()
+    {
+        RecordEditor editor(&*m_database);
+        editor.setCollection(notes.name);
+        editor.setValue(u"text"_s, u"Taxi "_s);
+        QVERIFY(editor.submit());
+        editor.setValue(u"text"_s, u"Taxi home"_s);
+        WAIT_COMPARE(editor.syncState(), u"synced");
+        QVERIFY(editor.submit());
+        WAIT_COMPARE(texts(*m_database), u"Taxi home");
+    }
+
+    void showsReasonAndRetriesCorrection()
+    {
+        RecordEditor editor(&*m_database);
+        editor.setCollection(notes.name);
+        editor.setValue(u"text"_s, u"spam"_s);
+        QVERIFY(editor.submit());
+        WAIT_COMPARE(editor.syncError(), u"No spam, please.");
+        editor.setValue(u"text"_s, u"ham"_s);
+        QVERIFY(editor.retry());
+        WAIT_COMPARE(texts(*m_database), u"ham");
+    }
+
+    void reportsInvalidRecordAndRepairKeepsRecords()
+    {
+        add(u"long"_s);
+        add(u"a"_s);
+        WAIT_COMPARE(texts(*m_database), u"long a");
+        Database strict;
+        connect(&strict, &Database::tokenRequested, this,
+                [this](const TokenRequest &request) { request.provide(m_ann.token); });
+        const Collection shortNotes{.name = notes.name,
+                                    .fields = {{.name = u"text"_s, .maximumCodePoints = 1}}};
+        QVERIFY(strict.open(m_folder->filePath(u"strict"_s), {{shortNotes}}, {{.usesOwnTokens = true}}));
+        strict.signInAs(server(), m_ann.id);
+        WAIT_VERIFY(strict.syncError().contains(u"feed-page") && strict.syncError().contains(u"text"));
+
+        // The backend corrects the record without a new change number.
+        QVERIFY(m_server->execute(u"UPDATE records SET fields = replace(fields, 'long', 'l')"_s));
+        QVERIFY(strict.create(notes.name, {{u"text"_s, u"b"_s}}));
+        strict.repair();
+        WAIT_COMPARE(texts(strict), u"l a b");
+        WAIT_COMPARE(strict.syncError(), u"");
+    }
+
     void rejectsInvalidInput_data()
     {
         QTest::addColumn<QString>("address");
@@ -243,7 +291,9 @@ private Q_SLOTS:
         QVERIFY(Database::recover(path(), {{notes}}));
         m_tokens = {m_ann.token};
         restart();
+        const QSignalSpy restored(&*m_database, &Database::recordsRestored);
         m_database->signInAs(server(), m_ann.id);
+        WAIT_COMPARE(restored.size(), 1);
         WAIT_COMPARE(texts(*m_database), u"a");
         compareServer(m_ann, u"a"_s);
     }

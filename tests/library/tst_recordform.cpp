@@ -1,6 +1,7 @@
 #include "sync/widgets/recorddelegate.h"
 #include "sync/widgets/recordform.h"
 #include "tests/library/taskfixture.h"
+#include "tests/support/timezone.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -9,6 +10,7 @@
 #include <QDoubleSpinBox>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScopeGuard>
 #include <QStandardItemModel>
 #include <QTextEdit>
 
@@ -94,6 +96,98 @@ private Q_SLOTS:
         QVERIFY(m_database->undo());
         QCOMPARE(form.title.text(), u"a");
         QCOMPARE(form.price.text(), u"");
+    }
+
+    void failedTransactionKeepsInput()
+    {
+        Form existing(*m_database, add(u"a"_s));
+        Form created(*m_database, {});
+        created.editor.setCollection(tasks.name);
+        existing.title.setText(u"b"_s);
+        created.title.setText(u"c"_s);
+        QVERIFY(!m_database->transaction([&] {
+            QVERIFY(existing.editor.submit() && created.editor.submit());
+            QVERIFY(!m_database->create(tasks.name, {}));
+        }));
+        QCOMPARE(existing.title.text(), u"b");
+        QVERIFY(existing.editor.submit() && created.editor.submit());
+        QCOMPARE(texts(*m_model), u"b c");
+    }
+
+    void editsDatesInEachTimeZone_data()
+    {
+        QTest::addColumn<QByteArray>("zone");
+        for (const char *zone : {"Asia/Seoul", "Europe/Berlin", "America/Los_Angeles"})
+            QTest::newRow(zone) << QByteArray(zone);
+    }
+
+    void editsDatesInEachTimeZone()
+    {
+        QFETCH(QByteArray, zone);
+        const auto restore = qScopeGuard([previous = qgetenv("TZ")] { setLocalTimeZone(previous); });
+        setLocalTimeZone(zone);
+        const RecordId id = add(u"a"_s, {{u"due"_s, march}, {u"start"_s, QDateTime(march, QTime(0, 30))}});
+        Form form(*m_database, id);
+        QDateEdit startDate;
+        QTimeEdit startTime;
+        auto *more = new RecordForm(&form.editor);
+        QVERIFY(more->bind(&startDate, u"start"_s) && more->bind(&startTime, u"start"_s));
+        QCOMPARE(form.due.date(), march);
+        QCOMPARE(startDate.date(), march);
+        QCOMPARE(startTime.time(), QTime(0, 30));
+        form.due.setDate(march.addMonths(2));
+        startDate.setDate(march.addMonths(4));
+        startTime.setTime(QTime(23, 45));
+        QVERIFY(form.editor.submit());
+        QCOMPARE(stored(id).value(u"due"_s), march.addMonths(2));
+        QCOMPARE(stored(id).value(u"start"_s), QDateTime(march.addMonths(4), QTime(23, 45)));
+    }
+
+    void spinBoxShowsValueOutsideItsRange()
+    {
+        Form form(*m_database, add(u"a"_s, {{u"price"_s, 150}}));
+        QTest::keyClick(&form.price, Qt::Key_Down);
+        QCOMPARE(form.editor.values().value(u"price"_s), 149.0);
+        form.editor.setRecordId(add(u"b"_s).toString());
+        QCOMPARE(form.price.maximum(), 99.99);
+    }
+
+    void editableComboBoxAcceptsOnlyListedReference()
+    {
+        const RecordId first = add(u"a"_s);
+        const RecordId second = add(u"b"_s);
+        RecordEditor editor(m_database.get());
+        editor.setCollection(u"notes"_s);
+        QComboBox task;
+        task.setModel(m_model.get());
+        task.setEditable(true);
+        task.setInsertPolicy(QComboBox::NoInsert);
+        (new RecordForm(&editor))->bind(&task, u"title"_s);
+        QTest::keyClicks(&task, u"x"_s);
+        QVERIFY(!editor.submit());
+        editor.revert();
+        QCOMPARE(task.currentText(), u"");
+        task.setCurrentText(u"b"_s);
+        QCOMPARE(editor.values().value(u"title"_s), second.toString());
+        task.setCurrentIndex(0);
+        QVERIFY(editor.submit());
+        QCOMPARE(editor.record().value(u"title"_s), first.toString());
+    }
+
+    void deletionDuringEditIsConflict()
+    {
+        signUp();
+        const RecordId id = add(u"a"_s);
+        Form form(*m_database, id);
+        QTest::keyClicks(&form.title, u"b"_s);
+        changeOnPhone(id, {});
+        QCOMPARE(form.editor.syncState(), u"deleted");
+        QVERIFY(form.editor.submit());
+        WAIT_COMPARE(form.editor.syncState(), u"conflict");
+        QVERIFY(form.editor.serverTexts().isEmpty());
+        QTest::keyClicks(&form.title, u"c"_s);
+        QVERIFY(form.editor.keepLocal());
+        WAIT_COMPARE(stored(id).serverValues(), QVariantMap({{u"title"_s, u"abc"_s}, {u"due"_s, march}}));
     }
 
     void revertRestoresWidgets()

@@ -93,6 +93,7 @@ private Q_SLOTS:
         row("decimal", Price, 0.1, 0.1);
         row("decimal in German", Price, u"1.234,5"_s, 1234.5);
         row("decimal as QVariant shows it", Price, u"82.5"_s, 82.5);
+        row("point after a zero", Price, u"0.125"_s, 0.125);
         row("typed zero", Count, u"0"_s, 0);
         row("date in German", Due, u"01.03.2027"_s, march);
         row("date without zeros", Due, u"1.3.2027"_s, march);
@@ -213,6 +214,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!m_model->isLoading());
         QCOMPARE(m_model->index(0, 0).data(RecordModel::SyncStateRole), u"unsaved"_s);
         QVERIFY(!m_model->submit());
+        m_model->revert();
         QVERIFY(!m_model->setData(m_model->index(0, Title), u"12345678901"_s));
         QCOMPARE(m_database->count(Query(tasks.name)).value(), 1);
 
@@ -375,6 +377,23 @@ private Q_SLOTS:
         QCOMPARE(stored(id).value(u"title"_s), u"mine"_s);
     }
 
+    void proxyFilterKeepsInput()
+    {
+        signUp();
+        const RecordId id = add(u"a"_s);
+        QSortFilterProxyModel proxy;
+        proxy.setSourceModel(m_model.get());
+        proxy.setFilterFixedString(u"a"_s);
+        QTableView view;
+        view.setModel(&proxy);
+        view.setItemDelegate(new RecordDelegate(&view));
+        view.edit(proxy.index(0, Title));
+        QTest::keyClicks(view.indexWidget(proxy.index(0, Title)), u"mine"_s);
+        changeOnPhone(id, {{u"title"_s, u"theirs"_s}});
+        WAIT_COMPARE(stored(id).sync.state, SyncState::Conflict);
+        QCOMPARE(stored(id).value(u"title"_s), u"mine"_s);
+    }
+
     void editedRowStays_data()
     {
         QTest::addColumn<QVariantMap>("changes");
@@ -406,10 +425,11 @@ private Q_SLOTS:
 
         QVERIFY(editor);
         QTest::keyClicks(editor.data(), u"c\r"_s);
-        WAIT_COMPARE(texts(*m_model), u"m");
-        QCOMPARE(failures.size(), isDeleted ? 1 : 0);
-        if (!isDeleted)
-            QCOMPARE(stored(id).value(u"title"_s), u"bc"_s);
+        WAIT_VERIFY(!editor);
+        QCOMPARE(failures.size(), 0);
+        WAIT_COMPARE(stored(id).sync.state, isDeleted ? SyncState::Conflict : SyncState::Synced);
+        QCOMPARE(stored(id).value(u"title"_s), u"bc"_s);
+        WAIT_COMPARE(texts(*m_model), isDeleted ? u"bc m"_s : u"m"_s);
         QCOMPARE(stored(neighbor).value(u"title"_s), u"m"_s);
     }
 

@@ -168,6 +168,7 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     // change is invalid, so those are compared when a valid change arrives.
     // After a receipt, the device has the values that it sent, and the server may have adjusted them.
     const bool isAdjusted = isKnown && record.server->version == remote.server.version &&
+                            !record.server->deleted && !remote.server.deleted &&
                             record.server->fields != remote.server.fields;
     if (isKnown && !isAdjusted && !page.history.isRepairing && !page.hasInvalidRecords)
         return false;
@@ -182,7 +183,9 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     } else if (record.server && !isKnown && serial >= page.unverifiedSerial) {
         return outdatedPageError(); // A failover may have lost the state that the page would overwrite.
     }
-    TRY_ASSIGN(const bool isStored, m_context.records.updateServerState(transaction, record, remote.server));
+    TRY_ASSIGN(const bool isStored,
+               isAdjusted ? m_context.records.correctServerState(transaction, record, remote.server)
+                          : m_context.records.updateServerState(transaction, record, remote.server));
     if (!isStored || (isKnown && record.server->fields == remote.server.fields))
         return false;
     TRY(updateLocalState(transaction, record, remote.server));

@@ -280,6 +280,18 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
 Result<bool> RecordTable::updateServerState(Transaction &transaction, const Record &record,
                                             const ServerState &server)
 {
+    return storeServerState(transaction, record, server, server.version);
+}
+
+Result<bool> RecordTable::correctServerState(Transaction &transaction, const Record &record,
+                                             const ServerState &server)
+{
+    return storeServerState(transaction, record, server, server.version + 1);
+}
+
+Result<bool> RecordTable::storeServerState(Transaction &transaction, const Record &record,
+                                           const ServerState &server, qint64 versionLimit)
+{
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
                          u"UPDATE %1 SET version = ?, "
@@ -288,7 +300,7 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
                          "AND (ifnull(version, -1) < ? OR server_serial < %3)"_s.arg(
                              table(record.collection).name(), responseSerialSql, repairSerialSql),
                          server.version, serverFieldsColumn(server, record.fields), server.deleted, m_account,
-                         m_account, record.id, server.version, m_account));
+                         m_account, record.id, versionLimit, m_account));
     // An operation that restores the record is recognized by this version, even after later changes.
     if (isStored && server.deleted)
         TRY(updateTombstone(transaction, record.id, server.version));

@@ -68,6 +68,8 @@ public:
     Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
     /// \p record must be the current content of the row.
     Result<bool> updateServerState(Transaction &, const Record &record, const ServerState &server);
+    /// Works like updateServerState(), but also replaces the content of the same version.
+    Result<bool> correctServerState(Transaction &, const Record &record, const ServerState &server);
     /// Marks the records of \p group as synced and adopts their local state as the server state. Replaces
     /// deleted records with tombstones.
     ///
@@ -97,6 +99,10 @@ public:
                                                       const RecordId &id, const Fields &fields);
 
 private:
+    /// Stores \p server if the known version is below \p versionLimit, or needs a repair.
+    Result<bool> storeServerState(Transaction &, const Record &record, const ServerState &server,
+                                  qint64 versionLimit);
+
     /// Applies the SQL \p assignments, with the parameters \p values, to the record \p id in any table.
     Result<void> update(const RecordId &id, const QString &assignments, QVariantList values = {});
 

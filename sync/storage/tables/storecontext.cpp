@@ -168,7 +168,8 @@ Result<Record> StoreContext::completeRecord(Record record) const
     record.account = account.id;
     if (record.sync.state == SyncState::NeedsAttention) {
         TRY_ASSIGN(const auto unfinished, queue.unfinishedOperations(record.id));
-        record.rejectionReason = unfinished.value(0).lastErrorDetail;
+        const QString detail = unfinished.value(0).lastErrorDetail;
+        record.rejectionReason = detail.isEmpty() ? record.sync.errorCode : detail;
     }
     if (record.sync.state != SyncState::Conflict)
         return record;

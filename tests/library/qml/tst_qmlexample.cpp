@@ -14,6 +14,7 @@ using namespace Qt::StringLiterals;
 const Collection todos{.name = u"todos"_s,
                        .fields = {{.name = u"done"_s, .type = Field::Boolean},
                                   {.name = u"title"_s, .isRequired = true},
+                                  {.name = u"parent"_s},
                                   {.name = u"price"_s, .type = Field::Decimal},
                                   {.name = u"due"_s, .type = Field::Date},
                                   {.name = u"tags"_s, .type = Field::TextSet},
@@ -237,6 +238,18 @@ private Q_SLOTS:
                               {u"tags"_s, JsonText{"[\"a\",\"b\"]"}},
                               {u"extra"_s, JsonText{"{\"sizes\":[1,2]}"}}};
         QCOMPARE(found->record(0)->fields, expected);
+    }
+
+    void comboBoxShowsReferenceAfterReordering()
+    {
+        const Record milk = onlyRecord(*m_laptop);
+        QVERIFY(m_laptop->database.create(todos.name, {{u"title"_s, u"Rice"_s}}));
+        const auto form = createObject(*m_laptop, "Reference.qml");
+        QVERIFY(form);
+        QMetaObject::invokeMethod(form.get(), "choose", Q_ARG(QVariant, 0));
+        QCOMPARE(form->property("shownText"), u"Milk"_s);
+        QVERIFY(m_laptop->database.update(milk, {{u"title"_s, u"Soy milk"_s}}));
+        QCOMPARE(form->property("shownText"), u"Soy milk"_s);
     }
 
     void providesOwnToken()
