@@ -35,7 +35,7 @@ void reportSignIn(Database &database, const Result<SignInResult> &result)
     }
 }
 
-void reportSignInLater(Database &database, AccountFuture<SignInResult> future)
+void reportSignInLater(Database &database, const AccountFuture<SignInResult> &future)
 {
     auto *watcher = new QFutureWatcher<AccountResult<SignInResult>>(&database);
     QObject::connect(watcher, &QFutureWatcherBase::finished, &database, [&database, watcher] {

@@ -113,7 +113,7 @@ public:
     /// Runs \p work, which returns void or Result<void>, so that its changes are stored together or not at
     /// all. They form one undo step, and other devices receive them one by one.
     ///
-    /// Other connections cannot write meanwhile, so \p work must be short and must not run an event loop. If
+    /// Other connections cannot write during it, so \p work must be short and must not run an event loop. If
     /// a change fails, so does the transaction, even if \p work ignores the error.
     template<std::invocable Work>
     Result<void> transaction(Work &&work)
@@ -217,7 +217,7 @@ Q_SIGNALS:
     void undoChanged();   ///< Emitted if canUndo() or canRedo() may have changed.
     void workingOfflineChanged(bool offline);
     /// Emitted after \p count records with unsynced changes have returned from the snapshots; see recover().
-    /// Tell the user, who may have discarded some of these changes after the snapshot.
+    /// Notify the user, because a snapshot can have changes that were discarded later.
     void recordsRestored(qint64 count);
     /// Emitted when no change is ready or in flight and the pull has paused. Remaining changes wait for a
     /// backoff or for the user.

@@ -165,7 +165,7 @@ void RecordEditor::setValue(const QString &field, const QVariant &value)
     // Other text for the same value stays, because "1.50" may become "1.505".
     const bool isUnchanged = change.text ? *change.text == inputText(d->base, field)
                                          : change.value && *change.value == d->base.fields.value(field);
-    // If the stored value has changed meanwhile, the field must not jump to it while the user types.
+    // If the stored value has changed since, the field must not jump to it while the user types.
     if (isUnchanged && d->base.fields.value(field) == d->latest.fields.value(field))
         d->changes.remove(field);
     else

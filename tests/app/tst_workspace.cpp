@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(stored.note, u"second");
     }
 
-    void editorRestoresEntryThatWasDeletedMeanwhile()
+    void editorRestoresEntryDeletedDuringEdit()
     {
         driver().selectEntry(m_id);
         QTest::keyClick(&m_fixture->table(), Qt::Key_Return);
