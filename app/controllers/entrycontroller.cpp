@@ -351,7 +351,7 @@ void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerLi
     connect(
         editor, &EntryEditDialog::saveRequested, this, [this, editor, record](const CheckedEntry &edited) {
             const Entry original = editor->entry();
-            const auto submit = [&] {
+            const auto submit = [record, original, edited] {
                 record->setRecord(original.toRecord());
                 record->setFields(edited.fields());
                 return record->submit() ? Result<void>() : record->error();

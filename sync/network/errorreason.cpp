@@ -19,7 +19,7 @@ QString reasonInJson(const QJsonValue &value)
 {
     if (value.isArray()) {
         QStringList reasons;
-        for (const QJsonArray elements = value.toArray(); const QJsonValue element : elements)
+        for (const QJsonArray elements = value.toArray(); const auto &element : elements)
             reasons.append(reasonInJson(element));
         reasons.removeAll(QString());
         return reasons.join(u"; "_s);

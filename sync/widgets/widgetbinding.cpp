@@ -128,17 +128,20 @@ void WidgetBinding::bindComboBox(QComboBox &comboBox)
 {
     connect(&comboBox, &QComboBox::currentIndexChanged, this, &WidgetBinding::storeInput);
     connect(&comboBox, &QComboBox::editTextChanged, this, &WidgetBinding::storeInput);
-    const auto bracket = [this, items = comboBox.model()](auto before, auto after) {
-        connect(items, before, this, [this] { m_isUpdating = true; });
-        connect(items, after, this, [this] {
-            m_isUpdating = false;
-            fill();
-        });
+    const auto suspend = [this] { m_isUpdating = true; };
+    const auto resume = [this] {
+        m_isUpdating = false;
+        fill();
     };
-    bracket(&QAbstractItemModel::rowsAboutToBeInserted, &QAbstractItemModel::rowsInserted);
-    bracket(&QAbstractItemModel::rowsAboutToBeRemoved, &QAbstractItemModel::rowsRemoved);
-    bracket(&QAbstractItemModel::layoutAboutToBeChanged, &QAbstractItemModel::layoutChanged);
-    bracket(&QAbstractItemModel::modelAboutToBeReset, &QAbstractItemModel::modelReset);
+    const QAbstractItemModel *items = comboBox.model();
+    connect(items, &QAbstractItemModel::rowsAboutToBeInserted, this, suspend);
+    connect(items, &QAbstractItemModel::rowsAboutToBeRemoved, this, suspend);
+    connect(items, &QAbstractItemModel::layoutAboutToBeChanged, this, suspend);
+    connect(items, &QAbstractItemModel::modelAboutToBeReset, this, suspend);
+    connect(items, &QAbstractItemModel::rowsInserted, this, resume);
+    connect(items, &QAbstractItemModel::rowsRemoved, this, resume);
+    connect(items, &QAbstractItemModel::layoutChanged, this, resume);
+    connect(items, &QAbstractItemModel::modelReset, this, resume);
 }
 
 /// Returns no value if the widget shows input that the field cannot store.

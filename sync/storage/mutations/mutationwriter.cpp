@@ -231,8 +231,8 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
     // The record may have changed while the editor was open. Fields that the user did not touch keep their
     // current values.
     MergeResult merged = mergeFields(collection, initial, edited, before.fields);
-    if (!merged
-             .isConflictFree()) { // The server's adjustment of the initial values is not a concurrent change.
+    // The server's adjustment of the initial values is not a concurrent change.
+    if (!merged.isConflictFree()) {
         TRY_ASSIGN(const Fields adjusted, m_context.revisions.adjustedState(before, edit.base));
         if (adjusted == before.fields)
             merged.conflicts.clear();

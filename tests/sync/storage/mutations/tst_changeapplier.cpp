@@ -199,8 +199,18 @@ private Q_SLOTS:
     void ignoresOutdatedVersion()
     {
         const RecordId id = fixture().addSynced(1);
+        pull({remoteEntry(id, makeServerState(2, fieldsWith(2)))});
         QVERIFY(pull({remoteEntry(id, makeServerState(1, fieldsWith(5)))}).changed.isEmpty());
-        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 synced"));
+        QVERIFY(pull({remoteEntry(id, makeServerState(2, fieldsWith(2)))}).changed.isEmpty());
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("2 synced"));
+    }
+
+    /// Otherwise, the next edit would send the wrong content of a response to all devices.
+    void correctsContentOfKnownVersion()
+    {
+        const RecordId id = fixture().addSynced(1);
+        QCOMPARE(pull({remoteEntry(id, makeServerState(1, fieldsWith(5)))}).changed, QList{id});
+        QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
     }
 
     /// The page was requested before the server executed the deletion.
