@@ -193,13 +193,27 @@ void RecordEditor::revert()
 
 bool RecordEditor::keepLocal()
 {
-    return (!isModified() || submit()) &&
-           d->perform([this] { return d->database->resolve(d->latest, KeptVersion::Local); });
+    return d->perform([this]() -> Result<void> {
+        if (isModified()) {
+            TRY(d->save());
+            d->changes.clear();
+            d->reload();
+            if (d->latest.sync.state != SyncState::Conflict) // The input equals the server's side.
+                return {};
+        }
+        return d->database->resolve(d->latest, KeptVersion::Local);
+    });
 }
 
 bool RecordEditor::retry()
 {
-    return (!isModified() || submit()) && d->perform([this] { return d->database->retry(d->latest.id); });
+    return d->perform([this]() -> Result<void> {
+        if (!isModified())
+            return d->database->retry(d->latest.id);
+        TRY(d->save()); // This replaces the rejected change.
+        d->database->syncNow();
+        return {};
+    });
 }
 
 bool RecordEditor::keepRemote()

@@ -81,7 +81,7 @@ public Q_SLOTS:
     // These functions act on record(), and report like submit().
 
     bool keepLocal();  ///< Submits, and resolves a conflict with KeptVersion::Local; see Database::resolve().
-    bool retry();      ///< Submits, and calls Database::retry().
+    bool retry();      ///< Submits the changes, or calls Database::retry() if there are none.
     bool keepRemote(); ///< Discards the changes, and resolves a conflict with KeptVersion::Remote.
     bool discard();    ///< Discards the changes, and calls Database::discard().
     bool remove();     ///< Discards the changes, and calls Database::remove().
