@@ -6,6 +6,7 @@
 #include "sync/internal/protocol/problem.h"
 #include "sync/internal/protocol/sessionmessages.h"
 #include "sync/maintenancethread.h"
+#include "sync/storage/maintenance/lostrecords.h"
 #include "sync/storage/maintenance/recovery.h"
 
 #include <QFutureWatcher>
@@ -189,7 +190,7 @@ QString Database::syncError() const
         return {};
     const InvalidRecord &first = invalid->constFirst();
     return errorDetail(QT_TRANSLATE_NOOP("Error", "a change in %1 needs a newer version of the application, "
-                                                  "or violates the rule \"feed-page\": %2"))
+                                                  "or violates the rule \"feed-page\" or \"versions\": %2"))
         .arg(first.collection, first.detail);
 }
 
@@ -231,6 +232,16 @@ void Database::transferRecords()
     else
         reportAccountAction(*this, notOpenError());
 }
+
+void Database::restoreLostRecords()
+{
+    if (m_maintenance)
+        m_maintenance->restoreLostRecords();
+    else
+        reportAccountAction(*this, notOpenError());
+}
+
+void Database::dismissLostRecords() { reportAccountAction(*this, closeLostRecordsOffer(handle())); }
 
 void Database::changeServer(const QString &previous, const QString &next)
 {

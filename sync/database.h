@@ -77,8 +77,8 @@ public:
     /// Replaces the damaged or missing file at \p path with one that contains every readable row. Blocks,
     /// and fails with StoreBusy while the file is open.
     ///
-    /// Synced records are downloaded again. After each account has become current, its lost unsynced changes
-    /// return from the snapshots; see DatabaseOptions::keepsSnapshots and recordsRestored().
+    /// Synced records are downloaded again. The snapshots can provide lost unsynced changes; see
+    /// DatabaseOptions::keepsSnapshots and lostRecordsFound().
     static Result<RecoveryReport> recover(const QString &path, const Schema &schema);
 
     // Records. Each change writes the record and its queued operation in one durable transaction.
@@ -90,7 +90,8 @@ public:
     Result<qint64> count(const Query &query) const;
     /// Returns the earlier states of record \p id, newest first. The record may have been deleted.
     Result<QList<Revision>> revisions(const RecordId &id) const;
-    /// Returns the changes from the server that were set aside because they violate the Schema.
+    /// Returns the changes from the server that were set aside because they violate the Schema or the
+    /// protocol.
     Result<QList<InvalidRecord>> invalidRecords() const;
 
     /// Adds a record and returns its id. See Field for the types of \p values.
@@ -187,6 +188,10 @@ public Q_SLOTS:
     /// moves those of an account that the server has lost, if the current account has taken its username.
     /// They may be another user's, so ask first. Emits reloaded() after records have moved.
     void transferRecords();
+    /// Restores the changes of lostRecordsFound() in the background, and then emits reloaded().
+    void restoreLostRecords();
+    /// Ends the offer of lostRecordsFound() for the current account.
+    void dismissLostRecords();
     /// Moves all accounts and their unsynced changes from the address \p previous to \p next. A user with a
     /// password must sign in again, because a session is never sent to another address.
     void changeServer(const QString &previous, const QString &next);
@@ -205,7 +210,7 @@ Q_SIGNALS:
     /// Emitted after the account or its server address has changed.
     void accountChanged();
     void signedIn(); ///< Emitted after a successful sign-in, also if the account stays the same.
-    /// Emitted if a function that signs in or out, or that moves or removes an account's data, has failed.
+    /// Emitted if a function that signs in or out, or that moves, restores or removes data, has failed.
     void accountActionFailed(const daybook::Error &error);
     /// Emitted with AccountOptions::usesOwnTokens if syncing needs an access token: after open() and
     /// signInAs(), and after the server has rejected a token with 401. Respond to \p request now or later.
@@ -216,9 +221,10 @@ Q_SIGNALS:
     void statusChanged(); ///< Emitted if the sync status or the username may have changed.
     void undoChanged();   ///< Emitted if canUndo() or canRedo() may have changed.
     void workingOfflineChanged(bool offline);
-    /// Emitted after \p count records with unsynced changes have returned from the snapshots; see recover().
-    /// Notify the user, because a snapshot can have changes that were discarded later.
-    void recordsRestored(qint64 count);
+    /// Emitted after open() and after a change of the account if the snapshots have unsynced changes to
+    /// \p count of its records that recover() could not save. The user may have discarded them after the
+    /// snapshot, so ask before calling restoreLostRecords() or dismissLostRecords().
+    void lostRecordsFound(qint64 count);
     /// Emitted when no change is ready or in flight and the pull has paused. Remaining changes wait for a
     /// backoff or for the user.
     void idle();

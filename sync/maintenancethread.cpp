@@ -12,10 +12,10 @@ MaintenanceThread::MaintenanceThread(Database &database, const DatabaseOptions &
       m_keepsSnapshots(options.keepsSnapshots)
 {
     m_thread.setMaxThreadCount(1);
-    connect(&database, &Database::accountChanged, this, &MaintenanceThread::maintain);
+    connect(&database, &Database::accountChanged, this, &MaintenanceThread::startAccount);
     connect(&m_timer, &QTimer::timeout, this, &MaintenanceThread::maintain);
     m_timer.start(std::chrono::hours(1));
-    maintain();
+    startAccount();
 }
 
 MaintenanceThread::~MaintenanceThread()
@@ -40,23 +40,41 @@ void MaintenanceThread::transferRecords()
     run(transfer, &Database::accountActionFailed);
 }
 
+void MaintenanceThread::restoreLostRecords()
+{
+    const auto restore = [handle = m_database.handle(),
+                          account = m_database.internals().account()](const Progress &progress) {
+        return daybook::restoreLostRecords(handle, account, {}, progress);
+    };
+    run(restore, &Database::accountActionFailed);
+}
+
+void MaintenanceThread::startAccount()
+{
+    const auto search = [this, handle = m_database.handle(),
+                         account = m_database.internals().account()](const Progress &) -> Result<qint64> {
+        TRY_ASSIGN(const auto lost, findLostRecords(handle, account, {}));
+        QMetaObject::invokeMethod(this, [this, id = account.id, count = lostRecordCount(lost)] {
+            if (count > 0 && id == m_database.internals().account().id)
+                Q_EMIT m_database.lostRecordsFound(count);
+        });
+        return 0;
+    };
+    run(search, &Database::failed);
+    maintain();
+}
+
 void MaintenanceThread::maintain()
 {
     const auto unfinished = m_database.internals().accounts().hasUnfinishedTransfer();
     if (unfinished && *unfinished)
         transferRecords();
-    const auto task = [this, handle = m_database.handle(), account = m_database.internals().account()](
-                          const Progress &progress) -> Result<qint64> {
+    const auto task = [this, handle = m_database.handle()](const Progress &progress) -> Result<qint64> {
         TRY(AccountManager::resumeRemovals(handle));
-        // Restore first, because a new snapshot can rotate out the last copy of a lost record.
-        TRY_ASSIGN(const qint64 restoredCount, restoreLostRecords(handle, account, {}, progress));
-        if (restoredCount > 0)
-            QMetaObject::invokeMethod(
-                this, [this, restoredCount] { Q_EMIT m_database.recordsRestored(restoredCount); });
         if (m_keepsSnapshots)
             TRY(createDailySnapshot(handle, handle.clock->now()));
         TRY(purgeExpiredData(handle, progress));
-        return restoredCount;
+        return 0;
     };
     run(task, &Database::failed);
 }

@@ -19,13 +19,15 @@ public:
     MaintenanceThread(Database &database, const DatabaseOptions &options);
     ~MaintenanceThread() override; ///< Cancels the running task, and waits for it.
 
-    void transferRecords(); ///< see Database::transferRecords()
+    void transferRecords();    ///< see Database::transferRecords()
+    void restoreLostRecords(); ///< see Database::restoreLostRecords()
 
 private:
     /// Returns the number of records that it has changed.
     using Task = std::function<Result<qint64>(const Progress &)>;
     using ErrorSignal = void (Database::*)(const Error &);
 
+    void startAccount();
     void maintain();
     void run(const Task &task, ErrorSignal failed);
 

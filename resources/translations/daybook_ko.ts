@@ -1057,8 +1057,8 @@
         <translation>이 기기에는 이 계정이 %1 주소로 저장되어 있습니다. 그 주소를 사용하거나 서버가 이전되었음을 확인하세요</translation>
     </message>
     <message>
-        <source>a change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot;: %2</source>
-        <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 규칙을 위반합니다: %2</translation>
+        <source>a change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot; or &quot;versions&quot;: %2</source>
+        <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 또는 &quot;versions&quot; 규칙을 위반합니다: %2</translation>
     </message>
 </context>
 <context>
@@ -9603,7 +9603,7 @@ Last error: %2 %3</source>
         <translation>예상 결과와 출력</translation>
     </message>
     <message>
-        <source>Each scenario opens its own window, on a throwaway profile and server. Your data is not touched. Select a scenario to see what to expect.</source>
+        <source>Each scenario opens its own window, on a throwaway profile and server. Your data is not touched. Select a scenario to see its expected result.</source>
         <translation>각 시나리오는 일회용 프로필과 서버를 사용하는 별도의 창에서 실행되며 내 데이터는 변경하지 않습니다. 예상 결과를 보려면 시나리오를 선택하세요.</translation>
     </message>
     <message>
@@ -11729,7 +11729,7 @@ Select a single entry to see its sync details.</source>
         <translation>정정(&amp;O): 숫자를 새 단위로 입력했음</translation>
     </message>
     <message>
-        <source>What does the new unit mean for the existing entries?</source>
+        <source>How does the new unit apply to the existing entries?</source>
         <translation>새 단위를 기존 기록에 어떻게 적용할까요?</translation>
     </message>
     <message numerus="yes">

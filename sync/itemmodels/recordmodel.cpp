@@ -45,6 +45,19 @@ QVariant displayedValue(const Field &field, const Record &record)
     return record.value(field.name);
 }
 
+/// Qt's editors for numbers, dates and times would round or limit the value, so these types become text.
+QVariant editedValue(const Field &field, const Record &record)
+{
+    const QVariant value = record.value(field.name);
+    switch (value.typeId()) {
+    case QMetaType::Double: return QString::number(value.toDouble(), 'f', QLocale::FloatingPointShortest);
+    case QMetaType::LongLong:
+    case QMetaType::QDate:
+    case QMetaType::QDateTime: return value.toString();
+    default: return value;
+    }
+}
+
 /// QML cannot assign a null value to a string or Boolean property.
 QVariant roleValue(const Field &field, const Record &record)
 {
@@ -179,7 +192,7 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
         return role == Qt::DisplayRole || role == Qt::EditRole ? d->syncText(*shown) : QVariant();
     switch (role) {
     case Qt::DisplayRole: return displayedValue(*field, *shown);
-    case Qt::EditRole: return shown->value(field->name);
+    case Qt::EditRole: return editedValue(*field, *shown);
     case Qt::CheckStateRole:
         if (field->type != Field::Boolean)
             return {};
@@ -397,11 +410,14 @@ Fields RecordModel::Private::initialFields() const
 
 Result<void> RecordModel::Private::save(const Record &record, const Field &field, const QVariant &input)
 {
+    // Qt's delegates also write an editor that the user has not changed. Its text can be ambiguous in the
+    // default locale.
+    if (input.typeId() == QMetaType::QString && input == editedValue(field, record))
+        return {};
     TRY_ASSIGN(const FieldValue value, parseInput(field, input));
     const Fields fields = Fields(record.fields).set(field.name, value);
     const QScopedValueRollback saving(isSaving, true);
     if (!drafts.contains(record.id)) {
-        // Qt's delegates also write an editor that the user has not changed.
         const bool isUnchanged = differingFields(record.fields, fields).isEmpty();
         return isUnchanged ? Result<void>()
                            : database->update(record, {{field.name, field.toVariant(value)}});

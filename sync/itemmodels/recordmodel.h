@@ -8,8 +8,9 @@ namespace daybook {
 /// A live, sortable and editable table of the records that a Query selects in the current account.
 ///
 /// There is one column for each field, in the order of Collection::fields, followed by syncStateColumn().
-/// Qt::EditRole has the value of Field::toVariant(). So has Qt::DisplayRole, except that sets and JSON are
-/// text and a Boolean is a check box. The model becomes empty before the account changes. See
+/// Qt::DisplayRole has the value of Field::toVariant(), except that sets and JSON are text and a Boolean is a
+/// check box. In Qt::EditRole, numbers, dates and times are exact text that QVariant converts back, so that
+/// Qt's default editor does not round them. The model becomes empty before the account changes. See
 /// AbstractRecordModel for how rows are loaded.
 ///
 /// Reading starts no edit, and dataChanged() names only the cells and roles that have changed. For text that

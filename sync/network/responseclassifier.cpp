@@ -276,7 +276,14 @@ Validated<Fields> acknowledgedFields(const Operation &operation, const Transport
         return RuleViolation{rule::recordResponse, checked.error().detail};
     if (const auto limited = checkFieldLimits(collection, record->fields); !limited)
         return RuleViolation{rule::recordResponse, limited.error().detail};
-    return record->fields;
+    // A response may omit a field that the server has stored, and the next update would then remove it. So
+    // only the feed removes a field.
+    Fields completed = record->fields;
+    for (const auto &[name, value] : sent) {
+        if (!completed.contains(name))
+            completed.set(name, value);
+    }
+    return collection.check(completed) && checkFieldLimits(collection, completed) ? completed : sent;
 }
 
 /// Returns the server state that \p operation produced as \p version.
@@ -313,8 +320,7 @@ ServerState tombstone(const Operation &operation, const Problem &problem)
     return {operation.baseVersion.value_or(0) + 1, {}, true};
 }
 
-/// Returns a violation unless \p problem can be the server's response to \p operation. Versions are not
-/// compared, because a restored server can report any version.
+/// Returns a violation unless \p problem can be the server's response to \p operation.
 std::optional<RuleViolation> checkRejection(const Operation &operation, const Problem &problem)
 {
     const bool isCreate = operation.type == OperationType::Create;
@@ -330,6 +336,14 @@ std::optional<RuleViolation> checkRejection(const Operation &operation, const Pr
         return RuleViolation{violated, u"a create conflicts with 409 CLIENT_ENTRY_ID_TAKEN"_s};
     if (!isCreate && problem.code == ProblemCode::ClientEntryIdTaken)
         return RuleViolation{violated, u"an update or a deletion conflicts with 412 VERSION_CONFLICT"_s};
+    // A merge with such a state would repeat the same request without a pause.
+    const qint64 base = operation.baseVersion.value_or(0);
+    if (problem.current && problem.current->version < base)
+        return RuleViolation{
+            rule::versions,
+            u"the current version %1 is less than %2"_s.arg(problem.current->version).arg(base)};
+    if (problem.current && problem.current->version == base && problem.code == ProblemCode::VersionConflict)
+        return RuleViolation{violated, u"/current has the expected version"_s};
     return std::nullopt;
 }
 

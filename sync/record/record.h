@@ -47,7 +47,8 @@ struct DAYBOOKSYNC_EXPORT Record
 
 DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Record &record);
 
-/// A record in the change feed that was not applied because its collection's descriptor rejects it.
+/// A record in the change feed that was not applied, because its collection's descriptor rejects it or its
+/// version has decreased.
 struct InvalidRecord
 {
     QString collection;

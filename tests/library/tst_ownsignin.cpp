@@ -1,5 +1,7 @@
 #include "sync/database.h"
+#include "sync/databaseinternals.h"
 #include "sync/itemmodels/recordeditor.h"
+#include "sync/storage/maintenance/lostrecords.h"
 #include "sync/storage/snapshots/snapshotfolder.h"
 #include "tests/support/referenceserver.h"
 #include "tests/support/testing.h"
@@ -278,8 +280,16 @@ private Q_SLOTS:
         WAIT_VERIFY(!Database().open(handle));
     }
 
-    void snapshotRestoresUnsyncedRecordOfDestroyedFile()
+    void offersUnsyncedRecordOfDestroyedFile_data()
     {
+        QTest::addColumn<bool>("isRestored");
+        QTest::newRow("restored") << true;
+        QTest::newRow("dismissed") << false;
+    }
+
+    void offersUnsyncedRecordOfDestroyedFile()
+    {
+        QFETCH(const bool, isRestored);
         m_tokens.clear();
         add(u"a"_s);
         restart();
@@ -291,11 +301,23 @@ private Q_SLOTS:
         QVERIFY(Database::recover(path(), {{notes}}));
         m_tokens = {m_ann.token};
         restart();
-        const QSignalSpy restored(&*m_database, &Database::recordsRestored);
+        const QSignalSpy first(&*m_database, &Database::lostRecordsFound);
         m_database->signInAs(server(), m_ann.id);
-        WAIT_COMPARE(restored.size(), 1);
-        WAIT_COMPARE(texts(*m_database), u"a");
-        compareServer(m_ann, u"a"_s);
+        WAIT_COMPARE(first.size(), 1);
+
+        restart(); // The offer stays until the user has chosen.
+        const QSignalSpy second(&*m_database, &Database::lostRecordsFound);
+        WAIT_VERIFY(!second.isEmpty());
+        QCOMPARE(second, (QList<QVariantList>{{1}}));
+        QCOMPARE(m_database->count(Query(notes.name)).value(), 0);
+        if (!isRestored)
+            m_database->dismissLostRecords();
+        m_database->restoreLostRecords();
+        const QString expected = isRestored ? u"a"_s : u""_s;
+        WAIT_COMPARE(texts(*m_database), expected);
+        compareServer(m_ann, expected);
+        QVERIFY(
+            findLostRecords(m_database->handle(), m_database->internals().account(), {}).value().isEmpty());
     }
 };
 

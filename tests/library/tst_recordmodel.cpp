@@ -112,7 +112,9 @@ private Q_SLOTS:
         const QModelIndex cell = m_model->index(0, column);
         QVERIFY(cell.data(Qt::EditRole).isNull());
         QVERIFY(m_model->setData(cell, input));
-        QCOMPARE(cell.data(Qt::EditRole), expected);
+        QVariant edited = cell.data(Qt::EditRole);
+        QVERIFY(edited.convert(expected.metaType()));
+        QCOMPARE(edited, expected);
         QCOMPARE(stored(id).value(tasks.fields[column].name), expected);
         QVERIFY(m_model->setData(cell, {}));
         QCOMPARE(stored(id).fields.names(), QStringList{u"title"_s});
@@ -268,6 +270,7 @@ private Q_SLOTS:
             QTest::newRow(name) << column << value << text << input << expected;
         };
         row("latitude", Latitude, 52.520008, u"52,520008"_s, u"-33,868819"_s, -33.868819);
+        row("like a group in German", Latitude, 1.234, u"1,234"_s, u"1,235"_s, 1.235);
         row("rounded by the user", Latitude, 52.520008, u"52,520008"_s, u"52,52"_s, 52.52);
         row("64 bits", Count, (1LL << 53) + 1, u"9007199254740993"_s, u"-9007199254740995"_s,
             -(1LL << 53) - 3);
@@ -294,6 +297,12 @@ private Q_SLOTS:
             QTest::keyClick(view.indexWidget(cell), Qt::Key_Return);
             WAIT_VERIFY(!view.indexWidget(cell));
         };
+        const QSignalSpy failures(m_model.get(), &RecordModel::saveFailed);
+        view.edit(cell); // Qt's own editor
+        commit();
+        QCOMPARE(stored(id), before);
+        QCOMPARE(failures.size(), 0);
+
         view.setItemDelegate(new RecordDelegate(&view));
         view.edit(cell);
         QCOMPARE(view.indexWidget(cell)->property("text").toString(), text);

@@ -57,7 +57,7 @@ public:
     void checkCompletedSync(const Device &device, const Device::Client &client, const Delivery &delivery);
 
     /// Verifies that each server state that a device has received is still on the server, or was replaced by
-    /// a user who saw it. The resolution of a conflict or lost deletion is such a replacement.
+    /// a user after reading it. The resolution of a conflict or lost deletion is such a replacement.
     void verifyAcknowledgedChanges(UserName user, const ServerSideRecords &serverRecords);
     /// Verifies that a user action has created the ID of each record on the server.
     void verifyIdentities(UserName user, const ServerSideRecords &serverRecords);

@@ -7,7 +7,7 @@ namespace daybook {
 
 /// One deterministic run in which the three devices of a household use Daybook's trackers for some weeks.
 ///
-/// Whereas Simulation checks records, this run checks what they mean; see MeaningOracle. The devices work
+/// Whereas Simulation checks records, this run checks their meaning; see MeaningOracle. The devices work
 /// offline, start without an account, and have an unreliable network. If the seed is even, the server is
 /// rolled back repeatedly.
 class TrackerSimulation

@@ -7,7 +7,8 @@
 
 namespace daybook {
 
-/// A user who works with the trackers of one account on one device, and reports to a MeaningOracle.
+/// Simulates a user that works with the trackers of one account on one device, and reports to a
+/// MeaningOracle.
 class TrackerUser
 {
 public:

@@ -9,8 +9,9 @@ namespace daybook {
 
 /// Runs a private PostgreSQL server in a temporary folder, on a loopback port.
 ///
-/// The server runs as `nobody` if the test runs as root. fsync is off by default, so commits survive a server
-/// crash but not a power failure. The server stops when this object is destroyed or the test process dies.
+/// The server runs as an unprivileged user if the test runs as root. fsync is off by default, so commits
+/// survive a server crash but not a power failure. The server stops when this object is destroyed or the test
+/// process dies.
 class PostgresqlServer
 {
 public:

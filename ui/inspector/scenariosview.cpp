@@ -38,7 +38,7 @@ ScenariosView::ScenariosView(QWidget *parent)
     m_text->setAccessibleName(tr("Expectation and output"));
     m_text->setReadOnly(true);
     m_text->setPlaceholderText(tr("Each scenario opens its own window, on a throwaway profile and server. "
-                                  "Your data is not touched. Select a scenario to see what to expect."));
+                                  "Your data is not touched. Select a scenario to see its expected result."));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 4, 0, 0);
     row->addWidget(m_list, 1);

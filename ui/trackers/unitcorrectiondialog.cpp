@@ -156,7 +156,7 @@ void UnitCorrectionDialog::addKeepChoice()
     m_keepButton->setObjectName(u"keepButton"_s);
     auto *correctButton = new QRadioButton(tr("C&orrect: the numbers were meant in the new unit"));
     correctButton->setObjectName(u"correctButton"_s);
-    m_form->addRow(new QLabel(tr("What does the new unit mean for the existing entries?")));
+    m_form->addRow(new QLabel(tr("How does the new unit apply to the existing entries?")));
     m_form->addRow(m_keepButton);
     m_form->addRow(correctButton);
     const bool onlyRenames = std::ranges::all_of(m_changedUnits, onlyRenamesUnit);

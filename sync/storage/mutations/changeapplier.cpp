@@ -99,7 +99,8 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     TRY_ASSIGN(context.usedIds, m_context.records.usedIds(ids));
     TRY_ASSIGN(context.records, m_context.records.findAll(context.usedIds.values()));
     PullResult result{{}, true, isLast};
-    for (const RemoteRecord &remote : page) {
+    for (RemoteRecord remote : page) {
+        TRY(checkVersion(remote, context));
         bool wasInvalid = false;
         if (context.hasInvalidRecords) {
             TRY_ASSIGN(wasInvalid,
@@ -122,6 +123,22 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
                    repairMissingRecords(transaction, history.repairSerial, result.changed));
     }
     return result;
+}
+
+/// Makes \p remote invalid if the server reported a higher version before the page was requested. Otherwise a
+/// wrong version would hide all later changes without notice. The next valid change ends this state, so a
+/// lagging replica does no harm.
+Result<void> ChangeApplier::checkVersion(RemoteRecord &remote, const PageContext &page) const
+{
+    const auto stored = page.records.constFind(remote.id);
+    if (stored == page.records.cend() || serverVersion(*stored) <= remote.server.version ||
+        !remote.error.isEmpty())
+        return {};
+    TRY_ASSIGN(const qint64 serial, m_context.records.serverSerial(*stored));
+    if (serial >= page.history.repairSerial && serial <= page.history.serial)
+        remote.error = u"the version %1 is less than the earlier version %2"_s.arg(remote.server.version)
+                           .arg(stored->server->version);
+    return {};
 }
 
 /// Returns false if \p remote is invalid or changes nothing.
@@ -319,8 +336,12 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
                                           : m_context.queue.unfinishedOperations(id));
     Record record = previous;
     record.server = server;
-    if (operations.isEmpty())
-        return m_context.applyServerState(transaction, record, RevisionReason::ChangedRemotely);
+    if (operations.isEmpty()) {
+        const bool isAdjusted = serverVersion(previous) == server.version;
+        return m_context.applyServerState(transaction, record,
+                                          isAdjusted ? RevisionReason::AdjustedByServer
+                                                     : RevisionReason::ChangedRemotely);
+    }
     if (isResolvedElsewhere(operations.first(), record)) {
         TRY(m_context.replaceOperations(transaction, id, nullptr));
         TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(id));

@@ -44,6 +44,7 @@ private:
     };
 
     Result<bool> hasInvalidRecords() const;
+    Result<void> checkVersion(RemoteRecord &remote, const PageContext &page) const;
     Result<bool> applyRecord(Transaction &transaction, const RemoteRecord &remote, const PageContext &page);
     Result<bool> applyToStored(Transaction &transaction, const Record &record, const RemoteRecord &remote,
                                const PageContext &page);

@@ -5,6 +5,7 @@
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
+#include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/mutations/operationleases.h"
 #include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/coalescing.h"
@@ -115,20 +116,22 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgm
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 
-/// Applies the differences between the \p sent operation, which is done, and its result \p server to the
+/// Applies the differences between the \p sent operation, which is done, and its result in \p response to the
 /// local state. The replaced values become a revision.
 ///
-/// If an edit is queued behind the operation, its values take precedence, and it gets \p server as its merge
+/// If an edit is queued behind the operation, its values take precedence, and it gets the result as its merge
 /// base. Otherwise it would remove the fields that the server has added.
 Result<void> Reconciler::adoptAdjustment(Transaction &transaction, const Operation &sent,
-                                         const ServerState &server)
+                                         const ServerState &response)
 {
-    if (!isAdjusted(sent, server))
-        return {};
     TRY_ASSIGN(const auto record, m_context.records.find(sent.recordId));
-    TRY_ASSIGN(const auto later, m_context.queue.unfinishedOperations(sent.recordId));
     if (!record || record->deleted)
         return {};
+    // If the feed has delivered this version first, its content takes precedence.
+    const ServerState &server = serverVersion(*record) == response.version ? *record->server : response;
+    if (!isAdjusted(sent, server))
+        return {};
+    TRY_ASSIGN(const auto later, m_context.queue.unfinishedOperations(sent.recordId));
     if (later.isEmpty())
         return m_context.updateLocalState(transaction, *record, server.fields,
                                           RevisionReason::AdjustedByServer);

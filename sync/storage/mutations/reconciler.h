@@ -45,7 +45,8 @@ private:
     Result<void> acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment);
     Result<void> acknowledgeLate(Transaction &transaction, const Acknowledgment &acknowledgment,
                                  const std::optional<Operation> &operation);
-    Result<void> adoptAdjustment(Transaction &transaction, const Operation &sent, const ServerState &server);
+    Result<void> adoptAdjustment(Transaction &transaction, const Operation &sent,
+                                 const ServerState &response);
     Result<void> revertAdjusted(Transaction &transaction, const Operation &canceled, qint64 version);
     Result<void> updateServerState(Transaction &transaction, const RecordId &id,
                                    const std::optional<ServerState> &server);

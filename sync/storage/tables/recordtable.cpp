@@ -355,7 +355,7 @@ Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const Syn
 {
     if (status.state == SyncState::Synced)
         return update(
-            id, u"sync_state = 0, sync_error = iif(version < %1, '%2', ''), next_attempt_at = NULL"_s.arg(
+            id, u"sync_state = 0, sync_error = iif(version <> %1, '%2', ''), next_attempt_at = NULL"_s.arg(
                     invalidVersionSql, clientcode::outdated));
     return update(id, u"sync_state = ?, sync_error = ?, next_attempt_at = ?"_s,
                   {toColumn(status.state), toColumn(status.errorCode), toColumn(status.nextAttemptAt)});

@@ -31,7 +31,7 @@ int main(int argc, char **argv)
     const RecordModel model(&database, Query("places"));
     const SyncInspector inspector(&database);
     if (!database.create("places", {{"latitude", 52.520008}}) ||
-        model.index(0, 0).data(Qt::EditRole) != QVariant(52.520008))
+        model.index(0, 0).data() != QVariant(52.520008))
         qFatal("The model does not show the saved record.");
     if (const RecordId id = RecordId::derived({}, "a"); RecordId::fromString(id.toString()) != id)
         qFatal("The id differs from its text form.");

@@ -176,6 +176,10 @@ private Q_SLOTS:
         row("404 with a live entry", deletion, rejection(ProblemCode::EntryNotFound, 4, false));
         row("412", create, rejection(ProblemCode::VersionConflict, 4, false));
         row("id taken", update, rejection(ProblemCode::ClientEntryIdTaken, 4, false));
+        addRow("older entry", update, rejection(ProblemCode::VersionConflict, 1, false), Kind::Unexpected);
+        addRow("expected version", update, rejection(ProblemCode::VersionConflict, baseVersion, false),
+               Kind::Unexpected);
+        addRow("older tombstone", deletion, rejection(ProblemCode::EntryDeleted, 2, true), Kind::Unexpected);
     }
     void rejectsMismatchedResponse() { verifyClassification(); }
 
@@ -191,10 +195,7 @@ private Q_SLOTS:
         addRow("restored", update, success({.version = restoredVersion}), Kind::Acknowledged);
         addRow("restored", deletion, success({.status = 204, .version = restoredVersion}),
                Kind::Acknowledged);
-        addRow("older entry", update, rejection(ProblemCode::VersionConflict, 1, false), Kind::Conflict);
         addRow("blank conflict", update, rejection(ProblemCode::VersionConflict, 4, true), Kind::Conflict);
-        addRow("older tombstone", deletion, rejection(ProblemCode::EntryDeleted, 2, true),
-               Kind::AlreadyDeleted);
     }
     void acceptsReplaysAndRestoredVersions() { verifyClassification(); }
 

@@ -157,9 +157,11 @@ private Q_SLOTS:
         QCOMPARE(m_backend.changes.size(), otherCount + 1);
         QVERIFY(m_fixture->status.isPullComplete); // The feed has delivered the same version.
         const QList<Revision> revisions = store().revisions(id).value();
-        QCOMPARE(revisions.size(), 1);
-        QCOMPARE(revisions.first().fields, sent);
-        QCOMPARE(revisions.first().reason, RevisionReason::AdjustedByServer);
+        // Only the feed removes a field. It arrives before a replay, and after any other response.
+        QCOMPARE(revisions.size(), sent.contains(u"tags"_s) && delivery != "replay" ? 2 : 1);
+        QCOMPARE(revisions.last().fields, sent);
+        for (const Revision &revision : revisions)
+            QCOMPARE(revision.reason, RevisionReason::AdjustedByServer);
     }
 
     void rebasesQueuedEdit_data()
@@ -252,6 +254,91 @@ private Q_SLOTS:
         QCOMPARE(record(id).fields, taskFields(u" Milk "_s));
         m_fixture->runFor(1min);
         QCOMPARE(record(id).fields, storedTask(u"Milk"_s));
+    }
+
+    void editKeepsFieldThatResponseOmits_data()
+    {
+        QTest::addColumn<bool>("isQueued");
+        QTest::newRow("edit before the response") << true;
+        QTest::newRow("edit after the response") << false;
+    }
+
+    void editKeepsFieldThatResponseOmits()
+    {
+        QFETCH(const bool, isQueued);
+        const RecordId id = add(withField(taskFields(u"Milk"_s), "done", true));
+        const auto edit = [&] {
+            const Fields base = record(id).fields;
+            QVERIFY(store().update({id, base, std::nullopt, withField(base, "title", u"Tea"_s)}));
+        };
+        m_fixture->start();
+        TransportReply reply = m_backend.handle(m_fixture->transport->lastRequest());
+        reply.body.replace(R"("done":true,)", "");
+        QVERIFY(!reply.body.contains("done"));
+        if (isQueued)
+            edit();
+        m_fixture->transport->respondToLast(reply);
+        if (!isQueued)
+            edit();
+        sync();
+        QVERIFY(m_backend.changes.constLast()["fields"_L1]["done"_L1].toBool());
+        QCOMPARE(record(id).fields, withField(storedTask(u"Tea"_s), "done", true));
+    }
+
+    void reportsVersionThatWasTooHigh()
+    {
+        const RecordId id = add(taskFields(u"Milk"_s));
+        m_fixture->start();
+        QByteArray body = m_backend.handle(m_fixture->transport->lastRequest()).body;
+        body.replace(R"("version":1)", R"("version":99)");
+        m_fixture->transport->respondToLast(serverReply(201, body, {{"ETag", R"("99")"}}));
+        m_fixture->serve();
+        QCOMPARE(record(id).sync.errorCode, clientcode::outdated);
+        QVERIFY(store().invalidRecords().value().value(0).detail.contains(u"99"));
+
+        QVERIFY(store().update({id, record(id).fields, 99, storedTask(u"Tea"_s)}));
+        sync();
+        QCOMPARE(m_backend.conflictCount, 1);
+        QVERIFY(m_fixture->operation(id).lastErrorDetail.contains(u"\"versions\""));
+
+        QVERIFY(store().requestRepair());
+        sync();
+        m_fixture->runFor(1min);
+        QCOMPARE(record(id).fields, storedTask(u"Tea"_s));
+        QCOMPARE(record(id).sync.state, SyncState::Synced);
+        QCOMPARE(m_backend.changes.constLast()["fields"_L1]["title"_L1].toString(), u"Tea");
+        QVERIFY(store().invalidRecords().value().isEmpty());
+    }
+
+    void recoversFromLaggingFeed()
+    {
+        const RecordId id = add(taskFields(u"Milk"_s));
+        m_fixture->start();
+        m_fixture->serve();
+        QVERIFY(store().update({id, record(id).fields, 1, storedTask(u"Tea"_s)}));
+        sync();
+        for (const int change : {0, 1}) {
+            m_backend.changes.append(m_backend.changes.at(change));
+            sync();
+            QCOMPARE(record(id).fields, storedTask(u"Tea"_s));
+        }
+        QCOMPARE(record(id).sync, (SyncStatus{SyncState::Synced, {}, {}}));
+        QVERIFY(store().invalidRecords().value().isEmpty());
+    }
+
+    void backsOffAfterConflictWithExpectedVersion()
+    {
+        const RecordId id = add(taskFields(u"Milk"_s));
+        m_fixture->start();
+        m_fixture->serve();
+        m_fixture->entryHandler = [this](TransportRequest request) {
+            request.headers.removeIf([](const auto &header) { return header.first == "If-Match"; });
+            return m_backend.conflictCount < 100 ? m_backend.handle(request) : TransportReply();
+        };
+        QVERIFY(store().update({id, record(id).fields, 1, storedTask(u"Tea"_s)}));
+        sync();
+        QCOMPARE(m_backend.conflictCount, 1);
+        QVERIFY(m_fixture->operation(id).lastErrorDetail.contains(u"\"stale-version\""));
     }
 
     void invalidRecordKeepsChange()

@@ -200,8 +200,11 @@ private Q_SLOTS:
     {
         const RecordId id = fixture().addSynced(1);
         pull({remoteEntry(id, makeServerState(2, fieldsWith(2)))});
-        QVERIFY(pull({remoteEntry(id, makeServerState(1, fieldsWith(5)))}).changed.isEmpty());
         QVERIFY(pull({remoteEntry(id, makeServerState(2, fieldsWith(2)))}).changed.isEmpty());
+        pull({remoteEntry(id, makeServerState(1, fieldsWith(5)))});
+        QCOMPARE(fixture().records().record(id).value().fields, Fields(fieldsWith(2)));
+        QCOMPARE(fixture().records().record(id).value().sync.errorCode, clientcode::outdated);
+        pull({remoteEntry(id, makeServerState(2, fieldsWith(2)))});
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("2 synced"));
     }
 
