@@ -342,8 +342,6 @@ std::optional<RuleViolation> checkRejection(const Operation &operation, const Pr
         return RuleViolation{
             rule::versions,
             u"the current version %1 is less than %2"_s.arg(problem.current->version).arg(base)};
-    if (problem.current && problem.current->version == base && problem.code == ProblemCode::VersionConflict)
-        return RuleViolation{violated, u"/current has the expected version"_s};
     return std::nullopt;
 }
 

@@ -113,7 +113,9 @@ WidgetBinding::WidgetBinding(RecordEditor &editor, QString field, QWidget &widge
         bindComboBox(*comboBox);
         return;
     }
-    connect(&widget, widget.metaObject()->userProperty().notifySignal(), this,
+    const QMetaMethod changed = widget.metaObject()->userProperty().notifySignal();
+    connect(&widget, changed, this, // clazy:exclude=connect-non-signal
+
             staticMetaObject.method(staticMetaObject.indexOfSlot("storeInput()")));
     if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(&widget)) {
         spinBox->setKeyboardTracking(true); // A shortcut can submit before the box loses the focus.

@@ -336,12 +336,10 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
                                           : m_context.queue.unfinishedOperations(id));
     Record record = previous;
     record.server = server;
-    if (operations.isEmpty()) {
-        const bool isAdjusted = serverVersion(previous) == server.version;
-        return m_context.applyServerState(transaction, record,
-                                          isAdjusted ? RevisionReason::AdjustedByServer
-                                                     : RevisionReason::ChangedRemotely);
-    }
+    const RevisionReason reason = serverVersion(previous) == server.version ? RevisionReason::AdjustedByServer
+                                                                            : RevisionReason::ChangedRemotely;
+    if (operations.isEmpty())
+        return m_context.applyServerState(transaction, record, reason);
     if (isResolvedElsewhere(operations.first(), record)) {
         TRY(m_context.replaceOperations(transaction, id, nullptr));
         TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(id));

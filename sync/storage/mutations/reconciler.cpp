@@ -2,6 +2,7 @@
 
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/problem.h"
+#include "sync/internal/protocol/rules.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/fieldsjson.h"
 #include "sync/record/merge.h"
@@ -267,10 +268,27 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     }
     Operation conflicting = withState(operation, OperationState::Conflict);
     conflicting.lastErrorCode = outcome.errorCode;
-    conflicting.lastErrorDetail = outcome.errorDetail;
+    TRY_ASSIGN(const bool isRepeated, isRepeatedFalseConflict(operation, server));
+    const RuleViolation violation{rule::staleVersion, u"/current has the expected version"_s};
+    conflicting.lastErrorDetail = isRepeated ? violation.toText(outcome.httpStatus) : outcome.errorDetail;
     TRY(m_context.queue.transition(transaction, operation, conflicting));
-    TRY(merge(transaction, conflicting, *record));
+    if (!isRepeated)
+        TRY(merge(transaction, conflicting, *record));
     return m_context.updateSyncStatus(transaction, operation.recordId, RevisionReason::Merged);
+}
+
+/// Returns true if \p server has the version that \p operation expects, and an earlier operation has already
+/// conflicted with that version. Another merge would repeat the request without end.
+Result<bool> Reconciler::isRepeatedFalseConflict(const Operation &operation,
+                                                 const std::optional<ServerState> &server) const
+{
+    if (!existsOnServer(server) || operation.baseVersion != server->version)
+        return false;
+    TRY_ASSIGN(const auto finished, m_context.finished.operationsOf(operation.recordId));
+    return std::ranges::any_of(finished, [&](const Operation &earlier) {
+        return earlier.baseVersion == server->version &&
+               earlier.lastErrorCode == problemInfo(ProblemCode::VersionConflict).name;
+    });
 }
 
 Result<void> Reconciler::retryPostponedMerge(Transaction &transaction, const Operation &head)

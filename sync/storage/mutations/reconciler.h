@@ -54,6 +54,8 @@ private:
     Result<bool> needsCompensation(const Acknowledgment &acknowledgment,
                                    const std::optional<Operation> &operation,
                                    const std::optional<Record> &record) const;
+    Result<bool> isRepeatedFalseConflict(const Operation &operation,
+                                         const std::optional<ServerState> &server) const;
     Result<void> setErrorCode(Transaction &transaction, const Operation &operation, const QString &code);
     Result<void> markDone(Transaction &transaction, const Operation &operation, qint64 version);
     Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);

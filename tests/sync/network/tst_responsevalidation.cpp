@@ -177,8 +177,6 @@ private Q_SLOTS:
         row("412", create, rejection(ProblemCode::VersionConflict, 4, false));
         row("id taken", update, rejection(ProblemCode::ClientEntryIdTaken, 4, false));
         addRow("older entry", update, rejection(ProblemCode::VersionConflict, 1, false), Kind::Unexpected);
-        addRow("expected version", update, rejection(ProblemCode::VersionConflict, baseVersion, false),
-               Kind::Unexpected);
         addRow("older tombstone", deletion, rejection(ProblemCode::EntryDeleted, 2, true), Kind::Unexpected);
     }
     void rejectsMismatchedResponse() { verifyClassification(); }

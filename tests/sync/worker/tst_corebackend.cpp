@@ -326,7 +326,7 @@ private Q_SLOTS:
         QVERIFY(store().invalidRecords().value().isEmpty());
     }
 
-    void backsOffAfterConflictWithExpectedVersion()
+    void stopsAfterSecondConflictWithExpectedVersion()
     {
         const RecordId id = add(taskFields(u"Milk"_s));
         m_fixture->start();
@@ -337,7 +337,9 @@ private Q_SLOTS:
         };
         QVERIFY(store().update({id, record(id).fields, 1, storedTask(u"Tea"_s)}));
         sync();
-        QCOMPARE(m_backend.conflictCount, 1);
+        QCOMPARE(m_backend.conflictCount, 2);
+        QCOMPARE(record(id).sync.state, SyncState::Conflict);
+        QCOMPARE(record(id).fields, storedTask(u"Tea"_s));
         QVERIFY(m_fixture->operation(id).lastErrorDetail.contains(u"\"stale-version\""));
     }
 
