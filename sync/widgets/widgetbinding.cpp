@@ -113,10 +113,9 @@ WidgetBinding::WidgetBinding(RecordEditor &editor, QString field, QWidget &widge
         bindComboBox(*comboBox);
         return;
     }
-    const QMetaMethod changed = widget.metaObject()->userProperty().notifySignal();
-    connect(&widget, changed, this, // clazy:exclude=connect-non-signal
-
-            staticMetaObject.method(staticMetaObject.indexOfSlot("storeInput()")));
+    const QByteArray changed = QByteArray::number(QSIGNAL_CODE) +
+                               widget.metaObject()->userProperty().notifySignal().methodSignature();
+    connect(&widget, changed.constData(), this, SLOT(storeInput()));
     if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(&widget)) {
         spinBox->setKeyboardTracking(true); // A shortcut can submit before the box loses the focus.
         spinBox->installEventFilter(this);
