@@ -129,7 +129,8 @@ private:
     {
         const bool isDeletion = m_lease.operation.type == OperationType::Delete;
         const Fields fields = isDeletion ? fieldsWith(0) : m_lease.operation.fields.value();
-        return makeServerState(++m_version, fields, isDeletion);
+        m_version = std::max(m_version, m_lease.operation.baseVersion.value_or(0)) + 1;
+        return makeServerState(m_version, fields, isDeletion);
     }
 
     static constexpr std::chrono::seconds retryDelay{10};

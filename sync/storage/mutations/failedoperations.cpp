@@ -113,6 +113,9 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
     if (!pending.isRejected() && !pending.hasConflict())
         return staleError(u"the record is not rejected or in conflict"_s);
+    if (pending.isRejected() && !pending.mayHaveArrived &&
+        conflictsWithUpload(pending.operations, *pending.head()))
+        return renewOperations(transaction, pending.operations);
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored)
         return corruptRowError(u"an operation refers to a missing record"_s);
@@ -125,6 +128,21 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     if (!record.deleted && pending.head()->type == OperationType::Create)
         mutation.base = pending.head()->fields.value_or(mutation.base);
     return m_writer.write(transaction, record, mutation, pending);
+}
+
+/// Queues each of a record's \p operations again under a new id, without combining them.
+Result<void> FailedOperations::renewOperations(Transaction &transaction, const QList<Operation> &operations)
+{
+    const RecordId &id = operations.first().recordId;
+    for (const Operation &previous : operations) {
+        Operation renewed =
+            makeOperation(previous.collection, previous.type, id, previous.fields, previous.baseVersion,
+                          previous.base, m_context.random, m_context.clock.now());
+        renewed.mayExistOnServer = previous.mayExistOnServer;
+        TRY(previous.id == operations.first().id ? m_context.replaceOperations(transaction, id, &renewed)
+                                                 : m_context.queue.append(transaction, renewed));
+    }
+    return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }
 
 Result<void> FailedOperations::replaceCanceled(Transaction &transaction, const RecordId &id)

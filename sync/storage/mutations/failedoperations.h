@@ -42,6 +42,7 @@ public:
 
 private:
     Result<void> recheck(Transaction &transaction, const RecordId &id);
+    Result<void> renewOperations(Transaction &transaction, const QList<Operation> &operations);
     Result<void> discardBehindUpload(Transaction &transaction, const QList<Operation> &operations,
                                      const Record &record);
     Result<void> discardPossiblyDelivered(Transaction &transaction, const Operation &head,

@@ -194,7 +194,8 @@ bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending
         return false;
     const Operation &head = pending.operations.first();
     switch (head.state) {
-    case OperationState::PermanentFailed: return !pending.mayHaveArrived;
+    case OperationState::PermanentFailed:
+        return !pending.mayHaveArrived && !conflictsWithUpload(pending.operations, head);
     case OperationState::Pending:
     case OperationState::RetryWaiting:
         return !pending.mayHaveArrived && (isBlockedByHead(mutation, pending) ||

@@ -240,6 +240,26 @@ private Q_SLOTS:
         QCOMPARE(describeQueue(), u"C2, U9 on 0"_s);
     }
 
+    void keepsRejectedUploadOfUnseenState_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::newRow("sent as new") << "edit lease reject resend";
+        QTest::newRow("edited") << "lease reject edit lease not-executed";
+        QTest::newRow("may have arrived") << "edit lease timeout due reject resend lease not-executed";
+    }
+
+    void keepsRejectedUploadOfUnseenState()
+    {
+        QFETCH(const QString, steps);
+        pull(page(u"1@1"_s), shared);
+        unwrap(m_fixture->records().update({m_id, fieldsWith(1), 1, fieldsWith(9)}));
+        pull(page(u"2@2"_s), lost);
+        rollBack({});
+        play(*m_fixture, m_id, steps);
+        QCOMPARE(describeQueue(), u"C2, U101 on 0"_s);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"101 waiting"_s);
+    }
+
     /// A merge based on the lost state would replace its values with the older values of the other device.
     void rejectedUploadIsNotMergeBase()
     {
