@@ -1,6 +1,7 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
   account/accountprompts.cpp account/accountprompts.h
+  account/addcomputerdialog.cpp account/addcomputerdialog.h
   account/addphonedialog.cpp account/addphonedialog.h
   account/changepassworddialog.cpp account/changepassworddialog.h
   account/credentialsdialog.cpp account/credentialsdialog.h

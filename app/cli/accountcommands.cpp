@@ -143,10 +143,22 @@ void addDeviceSignOutCommand(Command parent)
     command.addOption("ID", "", "An id from 'device list'", id, parseNonEmpty).required();
 }
 
+Result<ExitCode> runAddComputer(const CommandContext &context)
+{
+    TRY_ASSIGN(const Account account, context.signedInAccount());
+    const QString link = computerLink(context.accounts, account).link();
+    context.console.printResult({{u"link"_s, link}}, link + u'\n');
+    if (hasLoopbackHost(QUrl(account.serverOrigin)))
+        context.console.printWarning(
+            u"Other computers cannot reach this address. Start the server with --home, and sign in with its link."_s);
+    return ExitCode::Success;
+}
+
 struct PhoneArguments
 {
     QString name = u"Phone"_s;
     QStringList trackers;
+    bool canRead = false;
 };
 
 Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments &arguments)
@@ -163,8 +175,8 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
                          u"The tracker '%1' is archived or deleted. Choose another tracker."_s.arg(name)};
         chosen += tracker;
     }
-    const auto pairing =
-        responseOf(context.management.createPairing(arguments.name, phoneGrants(chosen, includesAll)));
+    const auto pairing = responseOf(context.management.createPairing(
+        arguments.name, phoneGrants(chosen, includesAll, arguments.canRead)));
     TRY(pairing);
     Console &console = context.console;
     console.printResult({{u"id"_s, pairing->credentialId},
@@ -178,7 +190,12 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
         u"Open this link on the phone within %1 minutes. It works once. In an installed web app, "
         "type the code after the '#'.\n"_s.arg(pairing->expiresIn.count() / 60));
     if (const QUrl url(pairing->pageAddress); hasLoopbackHost(url))
-        console.printWarning(u"A phone cannot reach this address. Use a server with an HTTPS address."_s);
+        console.printWarning(
+            u"A phone cannot reach this address. Give the server a public-url with HTTPS."_s);
+    else if (!context.accounts.trustedKey(pairing->pageAddress).isEmpty())
+        console.printWarning(
+            u"A phone does not trust the certificate of this address. Put a proxy such as Caddy in front "
+            "of the server, and set public-url; see \"Phones\" in the server guide."_s);
     else if (requiresPlainHttpConsent(url))
         console.printWarning(
             u"Without HTTPS, the page cannot start offline, and entries are sent unencrypted."_s);
@@ -193,12 +210,13 @@ void addPhoneCommand(Command parent)
 {
     const Command command = parent.addCommand(
         "add-phone", "Print a link that connects a phone", {"--name Kitchen --tracker Weight"},
-        "The phone can add entries in its browser, also offline, but cannot read them.\n"
+        "The phone can add entries in its browser, also offline. It never reads notes.\n"
         "Without --tracker, it can use all trackers, including future ones.");
     PhoneArguments &arguments = command.setHandler(runAddPhone);
     command.addOption("--name", "NAME", "The name in the device list", arguments.name, parseNonEmpty);
     command.addListOption("--tracker", "NAME", "A tracker that the phone can use", arguments.trackers,
                           parseNonEmpty);
+    command.addFlag("--read", "Show the last and today's entries on the phone", arguments.canRead);
 }
 
 struct TokenArguments
@@ -222,7 +240,8 @@ Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArgume
     QString purpose = u"To add a reading (with a new key each time)"_s;
     if (scope == AccessScope::ReadOnly)
         purpose = u"To read the records"_s;
-    const QString example = exampleTokenCommand(account.serverOrigin, scope, secret, CommandLayout::OneLine);
+    const QString example =
+        exampleTokenCommand(computerLink(context.accounts, account), scope, secret, CommandLayout::OneLine);
     context.console.printDiagnostic(
         u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(purpose, toSingleLine(example)));
     return ExitCode::Success;
@@ -285,10 +304,15 @@ void addAccountCommands(Command parent)
 {
     addPasswordCommand(parent);
 
-    const Command device = parent.addCommand("device", "List devices, add a phone, or sign one out",
+    const Command device = parent.addCommand("device", "List, add or sign out devices",
                                              {"list", "add-phone", "sign-out 5d1c0e7a9b3f2468"});
     device.addCommand("list", "List the signed-in devices and their last activity", {"--json"})
         .setHandler(runDeviceList);
+    device
+        .addCommand("add-computer", "Print a link that signs in another computer", {"--json"},
+                    "Pass the link to 'sign-in --server', or paste it into Account > Sign In. It is\n"
+                    "not secret, because the other computer also needs the password.")
+        .setHandler(runAddComputer);
     addPhoneCommand(device);
     addDeviceSignOutCommand(device);
 

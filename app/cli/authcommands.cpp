@@ -29,8 +29,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr const char *serverHelp =
-    R"(Daybook has no central service. Use the address from your server administrator,
-or set up a server as described in daybook-server(8).)";
+    R"(Daybook has no central service. Use the link or address from your server
+administrator, or start a server with 'daybook-server serve --home'.)";
 
 constexpr const char *signInExample = "--server https://daybook.example.org --username ana";
 
@@ -42,7 +42,8 @@ struct SignInArguments
     AccountSelector account;
     Invitation invitation;
     QString displayName;
-    QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
+    QByteArray trustedFingerprint; ///< see ServerCertificate::fingerprint
+    QString authorityPath;
     bool keepSessionInFile = false;
     bool allowPlainHttp = false;
 };
@@ -59,10 +60,12 @@ struct SignOutArguments
     bool forceRemoval = false;
 };
 
-/// Completes a missing server or username in \p login from the most recent sign-in that matches it.
+/// Completes a missing server or username in \p login from the most recent sign-in that matches it or has \p
+/// key.
 ///
 /// The defaults grant no access. The server verifies the password, and its response identifies the account.
-Result<AccountSelector> withPreviousSignIn(const AccountManager &manager, AccountSelector login)
+Result<AccountSelector> withPreviousSignIn(const AccountManager &manager, AccountSelector login,
+                                           const QByteArray &key)
 {
     if (!login.serverOrigin.isEmpty() && !login.username.isEmpty())
         return login;
@@ -70,6 +73,8 @@ Result<AccountSelector> withPreviousSignIn(const AccountManager &manager, Accoun
     for (const Account &account : accounts) {
         if (login.matches(account))
             return AccountSelector{account.username, account.serverOrigin, {}};
+        if (!key.isEmpty() && key == manager.trustedKey(account.serverOrigin))
+            return AccountSelector{account.username, login.serverOrigin, {}};
     }
     if (login.serverOrigin.isEmpty() && !accounts.isEmpty()) // A new user joins the most recent server.
         login.serverOrigin = accounts.first().serverOrigin;
@@ -79,10 +84,9 @@ Result<AccountSelector> withPreviousSignIn(const AccountManager &manager, Accoun
 Result<void> checkLogin(const AccountSelector &login, bool allowPlainHttp)
 {
     if (login.serverOrigin.isEmpty())
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"Specify the server with --server. Daybook has no central service: use the address from "
-            "your server administrator, or set up a server as described in daybook-server(8)."_s};
+        return Error{ErrorKind::InvalidArgument,
+                     u"Specify the server with --server. Daybook has no central service: use the link from "
+                     "your server administrator, or start a server with 'daybook-server serve --home'."_s};
     if (login.username.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"Specify the username with --username."_s};
     if (requiresPlainHttpConsent(QUrl(login.serverOrigin)) && !allowPlainHttp)
@@ -106,6 +110,8 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
             return waitFor(accounts.changeServer(request, movedAccount->serverAccountId));
         return waitFor(accounts.signIn(request));
     };
+    if (!arguments.authorityPath.isEmpty())
+        TRY(accounts.trustAuthority(QUrl(request.server).authority(), arguments.authorityPath));
     auto result = attempt();
     if (const auto certificate = result ? std::nullopt : result.error().untrustedCertificate;
         certificate && certificate->fingerprint == arguments.trustedFingerprint &&
@@ -115,9 +121,7 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
         return *result;
     Error error = toCommandError(result.error());
     if (const auto certificate = result.error().untrustedCertificate)
-        error.detail += u". The password was not sent. If the server administrator confirms this "
-                        "fingerprint, add --trust %1 to the command."_s.arg(
-                            QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
+        error.detail = u"The password was not sent. "_s + certificateAdvice(*certificate);
     if (error.code == "INVITATION_INVALID"_L1 && arguments.invitation.isPasswordReset() &&
         request.username != arguments.invitation.username)
         error.detail =
@@ -142,9 +146,16 @@ void warnIfNotRevoked(Console &console, const Account &account, const EndedSessi
 }
 
 /// Fails if \p session has not signed in. After a server change, merges a duplicate of the account.
-Result<void> handleOutcome(const CommandContext &context, const SignInResult &session,
+Result<void> handleOutcome(const CommandContext &context, const SignInResult &session, const QByteArray &key,
                            const std::optional<Account> &movedAccount)
 {
+    if (session.outcome == SignInResult::Outcome::ServerMoved && !key.isEmpty())
+        return Error{ErrorKind::InvalidArgument,
+                     u"The server reports the same account as %1 at %2, but has another key. Nothing was "
+                     u"changed. If you "
+                     "trust the link with the entries of that account, run '%3'."_s.arg(
+                         toSingleLine(session.previous.username), session.previous.serverOrigin,
+                         toSingleLine(serverChangeCommandLine(context.paths, session.account, key)))};
     if (session.outcome == SignInResult::Outcome::ServerMoved)
         return Error{
             ErrorKind::InvalidArgument,
@@ -196,9 +207,10 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
     TRY(finishAdoption(context));
-    const SignInInput request{login.serverOrigin, login.username, *password, arguments.keepSessionInFile};
+    const SignInInput request{login.serverOrigin, login.username, *password, arguments.keepSessionInFile,
+                              arguments.invitation.key};
     TRY_ASSIGN(const SignInResult session, requestSession(context, arguments, mode, request, movedAccount));
-    TRY(handleOutcome(context, session, movedAccount));
+    TRY(handleOutcome(context, session, request.key, movedAccount));
     const Account &account = session.account;
     context.notifyDataChanged();
 
@@ -222,10 +234,10 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
         }
     }
     QString text = u"Signed in as %1 at %2.\n"_s.arg(toSingleLine(account.username), account.serverOrigin);
-    if (movedAccount && movedAccount->serverOrigin != account.serverOrigin)
+    if (session.outcome == SignInResult::Outcome::ServerChanged)
         text +=
             u"Changed the server address from %1 to %2. All entries and unsynced changes were kept.\n"_s.arg(
-                movedAccount->serverOrigin, account.serverOrigin);
+                session.previous.serverOrigin, account.serverOrigin);
     console.printResult({{u"username"_s, account.username},
                          {u"accountId"_s, account.serverAccountId},
                          {u"server"_s, account.serverOrigin},
@@ -414,39 +426,42 @@ void addConnectionOptions(Command command, SignInArguments &arguments)
 {
     command.addFlag("--keep-session-in-file", "Use a private file if there is no keychain",
                     arguments.keepSessionInFile);
-    command.addOption("--trust", "FINGERPRINT", "Trust the certificate with this SHA-256 hash",
+    command.addOption("--trust", "FINGERPRINT", "Trust the server's key with this SHA-256 hash",
                       arguments.trustedFingerprint, parseFingerprint);
+    command.addOption("--trust-authority", "FILE", "Trust this root certificate for this server",
+                      arguments.authorityPath, parseNonEmpty);
     command.addFlag("--allow-plain-http", "Allow unencrypted HTTP to another computer",
                     arguments.allowPlainHttp);
 }
 
-Result<Invitation> parseInvitation(const QString &text)
+Result<Invitation> parseLinkOrAddress(const QString &text)
 {
     if (const auto invitation = Invitation::fromLink(text))
         return *invitation;
-    return Error{ErrorKind::InvalidArgument, u"expected the complete link from the server administrator"_s};
+    if (text.contains(u'#'))
+        return Error{ErrorKind::InvalidArgument,
+                     u"the link is incomplete; copy all of it, and put it in quotes"_s};
+    TRY_ASSIGN(const QString address, parseServerOrigin(text));
+    return Invitation{address};
 }
 
 void addSessionOptions(Command command, SignInArguments &arguments)
 {
-    const Option server = command.addOption("--server", "URL", "The server address",
-                                            arguments.account.serverOrigin, parseServerOrigin);
-    command
-        .addOption("--invitation", "LINK", "An invitation or a password reset link", arguments.invitation,
-                   parseInvitation)
-        .excludes(server);
+    command.addOption("--server", "URL", "The server address, or a link in quotes", arguments.invitation,
+                      parseLinkOrAddress);
     command.addOption("--username", "NAME", "The username", arguments.account.username, parseNonEmpty);
     addConnectionOptions(command, arguments);
 }
 
+AccountSelector loginOf(const SignInArguments &arguments)
+{
+    const QString &username = arguments.account.username;
+    return {username.isEmpty() ? arguments.invitation.username : username, arguments.invitation.server, {}};
+}
+
 Result<ExitCode> runSignUp(const CommandContext &context, const SignInArguments &arguments)
 {
-    AccountSelector login = arguments.account;
-    if (login.serverOrigin.isEmpty())
-        login.serverOrigin = arguments.invitation.server;
-    if (login.username.isEmpty())
-        login.username = arguments.invitation.username;
-    return authenticate(context, arguments, AuthMode::SignUp, login);
+    return authenticate(context, arguments, AuthMode::SignUp, loginOf(arguments));
 }
 
 void addSignUpCommand(Command parent)
@@ -468,7 +483,8 @@ Result<ExitCode> runSignIn(const CommandContext &context, const SignInArguments 
                 u"This link does not reset a password. It creates a new account if the username is free."_s);
         return runSignUp(context, arguments);
     }
-    TRY_ASSIGN(const auto login, withPreviousSignIn(context.accounts, arguments.account));
+    TRY_ASSIGN(const auto login,
+               withPreviousSignIn(context.accounts, loginOf(arguments), arguments.invitation.key));
     return authenticate(context, arguments, AuthMode::SignIn, login);
 }
 
@@ -478,7 +494,7 @@ void addSignInCommand(Command parent)
         parent.addCommand("sign-in", "Sign in to an account", {signInExample, "< password.txt"},
                           "The password is read from standard input. The server and username default to\n"
                           "those of the previous sign-in. If you have forgotten the password, ask the\n"
-                          "server administrator for a link, and pass it to --invitation.\n" +
+                          "server administrator for a link, and pass it to --server.\n" +
                               std::string(serverHelp));
     SignInArguments &arguments = command.setHandler(runSignIn);
     addSessionOptions(command, arguments);
@@ -590,7 +606,7 @@ Result<ExitCode> runSetServer(const CommandContext &context, const SignInArgumen
     for (const Account &account : accounts) {
         if (selector.matches(account))
             return authenticate(context, arguments, AuthMode::SignIn,
-                                {account.username, login.serverOrigin, {}}, account);
+                                {account.username, arguments.invitation.server, {}}, account);
     }
     return Error{ErrorKind::Credentials,
                  u"No matching account has been used with this data folder. Run 'daybook-cli sign-in'."_s};
@@ -603,7 +619,9 @@ void addSetServerCommand(Command parent)
         "Signs in at the new address, which must have the same account. Entries and\n"
         "unsynced changes are kept. The password is read from standard input.");
     SignInArguments &arguments = command.setHandler(runSetServer);
-    command.addOption("URL", "", "The new address", arguments.account.serverOrigin, parseServerOrigin)
+    command
+        .addOption("URL", "", "The new address, or a link in quotes", arguments.invitation,
+                   parseLinkOrAddress)
         .required();
     command.addOption("--username", "NAME", "Select an account by username", arguments.account.username,
                       parseNonEmpty);

@@ -4,6 +4,8 @@
 #include "app/profile/singleinstance.h"
 #include "sync/internal/textsearch.h"
 
+#include <DaybookSync/Attempt>
+
 #include <QRegularExpression>
 
 namespace daybook {
@@ -209,6 +211,26 @@ Error accountDisabledError()
             u"ACCOUNT_DISABLED"_s};
 }
 
+QString certificateAdvice(const ServerCertificate &certificate)
+{
+    const QString problem = certificate.hasChanged ? u"The key of %1 differs from the one you trusted."_s
+                                                   : u"The certificate of %1 is not trusted."_s;
+    return problem.arg(certificate.server) +
+           u" Sign in with a new link from the server. If the server has an authority of its own, such as "
+           u"Caddy's, sign in with "
+           "--trust-authority and its root certificate. Or, if the administrator confirms this fingerprint, sign in with --trust %1"_s
+               .arg(QLatin1StringView(certificate.fingerprint.toHex(':').toUpper()));
+}
+
+Error withConnectionAdvice(Error error)
+{
+    if (error.code == clientcode::notReachable)
+        error.detail +=
+            u". Check that the server is running and the network is connected. If its address has "
+            "changed, sign in with a new link. Unsent changes stay queued."_s;
+    return error;
+}
+
 Error toCommandError(const AccountError &error)
 {
     const auto withDetail = [&error](const QString &detail) { return Error{error.kind, detail, error.code}; };
@@ -233,7 +255,11 @@ Error toCommandError(const AccountError &error)
     case AccountError::Reason::NoConnection:
     case AccountError::Reason::Other: break;
     }
-    return withDetail(error.detail);
+    if (error.code == keyMismatchCode)
+        return withDetail(
+            u"The server at this address does not have the key in the link, so the password was not sent. "
+            "Get a new link from the server or from a signed-in computer."_s);
+    return withConnectionAdvice(withDetail(error.detail));
 }
 
 } // namespace daybook

@@ -37,6 +37,10 @@ Error sessionEndedError();
 Error accountDisabledError();
 /// Returns \p error with a message that names the problem and the next step.
 Error toCommandError(const AccountError &error);
+/// Describes \p certificate, and the options of `sign-in` that trust it.
+QString certificateAdvice(const ServerCertificate &certificate);
+/// Returns \p error with the next step appended if the server could not be reached.
+Error withConnectionAdvice(Error error);
 /// Returns the error for an account removal that \p cause has interrupted.
 Error incompleteRemovalError(Error cause);
 

@@ -17,6 +17,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+Error connectionError(const ServiceStatus &status)
+{
+    QString detail = status.lastErrorDetail;
+    if (status.untrustedCertificate)
+        detail = certificateAdvice(*status.untrustedCertificate);
+    else if (detail.isEmpty())
+        detail = u"Not all changes were fetched. Run the command again."_s;
+    return withConnectionAdvice({ErrorKind::Network, detail, status.lastErrorCode});
+}
+
 constexpr const char *faultHelp = R"(Faults:
   lose-request   The request does not reach the server
   lose-reply     The server applies the request, but the response is lost
@@ -180,8 +190,7 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
     const qint64 failed = run.queue.needAttention() + run.queue.conflict;
     if (run.queue.queued() > 0 && (failed == 0 || run.entries.notSynced > failed)) {
         if (!run.status.lastErrorDetail.isEmpty())
-            console.printError({ErrorKind::Network, run.status.lastErrorDetail, run.status.lastErrorCode},
-                               ExitCode::ChangesPending);
+            console.printError(connectionError(run.status), ExitCode::ChangesPending);
         return ExitCode::ChangesPending;
     }
     return run.queue.unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
@@ -287,10 +296,7 @@ Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arg
         status.connection == ServiceStatus::Connection::Online && !status.isBusy && status.isPullComplete;
     if (code == ExitCode::ChangesPending || isUpToDate)
         return code;
-    QString detail = status.lastErrorDetail;
-    if (detail.isEmpty())
-        detail = u"Not all changes were fetched. Run the command again."_s;
-    return Error{ErrorKind::Network, detail, status.lastErrorCode};
+    return connectionError(status);
 }
 
 void addSyncCommand(Command parent)

@@ -106,10 +106,18 @@ QString cliCommandLine(const ProfilePaths &paths, const QString &command, const 
     return text + command + QLatin1Char(' ') + selector.toOptions();
 }
 
-QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote)
+QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote, const QByteArray &key)
 {
-    return cliCommandLine(paths, u"set-server "_s + shellQuoted(remote.serverOrigin),
-                          {{}, {}, remote.serverAccountId});
+    const QString target =
+        key.isEmpty() ? remote.serverOrigin : Invitation{.server = remote.serverOrigin, .key = key}.link();
+    return cliCommandLine(paths, u"set-server "_s + shellQuoted(target), {{}, {}, remote.serverAccountId});
+}
+
+Invitation computerLink(const AccountManager &accounts, const Account &account)
+{
+    return {.server = account.serverOrigin,
+            .username = account.username,
+            .key = accounts.trustedKey(account.serverOrigin)};
 }
 
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account)
@@ -118,18 +126,28 @@ Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &acc
     return cliCommandLine(paths, u"sign-out --remove-data --force"_s, selectorFor(account, knownAccounts));
 }
 
-QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, const QString &secret,
+QString exampleTokenCommand(const Invitation &server, AccessScope scope, const QString &secret,
                             CommandLayout layout)
 {
     const bool isWrapped = layout == CommandLayout::Wrapped;
     const bool isReading = scope == AccessScope::ReadOnly;
     const QLatin1StringView path = isReading ? "/v1/changes"_L1 : "/v1/readings"_L1;
-    const QString url = shellQuoted(serverOrigin + path);
+    const QString url = shellQuoted(server.server + path);
     const QString bearer = isWindows ? u"Bearer "_s : u"Authorization: Bearer "_s;
     const QString authorization =
         secret.isEmpty() ? uR"("%1$TOKEN")"_s.arg(bearer) : shellQuoted(bearer + secret);
     const QString key = "weight-"_L1 + QDate::currentDate().toString(Qt::ISODate);
     const QString body = uR"('{"tracker": "Weight", "value": 72.4}')"_s;
+    // With a pinned key, --insecure only skips the checks of the authority and the name.
+    const QString pin = "--insecure --pinnedpubkey "_L1 +
+                        shellQuoted("sha256//"_L1 + QString::fromLatin1(server.key.toBase64()));
+    if (isWindows && !server.key.isEmpty()) { // Invoke-RestMethod cannot pin a key.
+        const QString header = secret.isEmpty() ? uR"("Authorization: Bearer $TOKEN")"_s
+                                                : shellQuoted("Authorization: Bearer "_L1 + secret);
+        const QString command = u"curl.exe %1 %2 -H %3"_s.arg(url, pin, header);
+        return isReading ? command
+                         : u"%1 | %2 -H 'Idempotency-Key: %3' --json '@-'"_s.arg(body, command, key);
+    }
     if (isWindows) { // Windows PowerShell removes the quotes from a JSON argument of curl.
         const QString keyHeader = isReading ? QString() : u"; 'Idempotency-Key'='%1'"_s.arg(key);
         QStringList parts{"Invoke-RestMethod "_L1 + url,
@@ -139,6 +157,8 @@ QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, cons
         return parts.join(isWrapped ? " `\n  "_L1 : " "_L1);
     }
     QStringList parts{"curl "_L1 + url, "-H "_L1 + authorization};
+    if (!server.key.isEmpty())
+        parts << pin;
     if (!isReading)
         parts << u"-H 'Idempotency-Key: %1'"_s.arg(key) << "--json "_L1 + body;
     return parts.join(isWrapped ? " \\\n  "_L1 : " "_L1);

@@ -2,11 +2,14 @@
 
 #include <DaybookSync/Account>
 #include <DaybookSync/Credential>
+#include <DaybookSync/Invitation>
 #include <DaybookSync/Result>
 
 #include <QStringList>
 
 namespace daybook {
+
+class AccountManager;
 
 class ProfilePaths;
 
@@ -36,13 +39,16 @@ QString cliCommandLine(const ProfilePaths &paths, const QString &command, const 
 /// Returns the shell command that removes the data of the signed-out \p account from this folder, without a
 /// comparison with the server.
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account);
-/// Returns the `set-server` command that moves the account with the id of \p remote to its address.
-QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote);
+/// Returns the `set-server` command that moves the account with the id of \p remote to its address and \p
+/// key.
+QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote, const QByteArray &key = {});
+/// Returns the link with which another computer signs in to \p account.
+Invitation computerLink(const AccountManager &accounts, const Account &account);
 
 enum class CommandLayout { OneLine, Wrapped };
 /// Returns a shell command that uses an API token with \p scope.
 /// If \p secret is empty, the command reads the token from the variable `TOKEN`.
-QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, const QString &secret,
+QString exampleTokenCommand(const Invitation &server, AccessScope scope, const QString &secret,
                             CommandLayout layout);
 
 } // namespace daybook

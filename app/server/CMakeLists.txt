@@ -104,11 +104,15 @@ set(web_files app.js dom.js form.js icon.png index.html manifest.webmanifest ser
   text.js values.js)
 list(TRANSFORM web_files PREPEND web/)
 qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
+file(GLOB subject_icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/subject-*.svg)
+qt_add_resources(daybook_server_options web_icons PREFIX /web BASE ${PROJECT_SOURCE_DIR}/resources/icons
+  FILES ${subject_icons})
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
 add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
+  homeserver.cpp homeserver.h
   ../platform/terminal.cpp ../platform/terminal.h)
-target_link_libraries(daybook-server_objects PUBLIC daybook_server_options)
+target_link_libraries(daybook-server_objects PUBLIC daybook_server_options PRIVATE OpenSSL::Crypto)
 daybook_use_pch(core daybook_server_core daybook_server_http daybook_server_options daybook-server_objects)
 
 add_executable(daybook-server)

@@ -4,6 +4,7 @@
 #include "app/server/api/service.h"
 #include "app/server/backup.h"
 #include "app/server/common/timerthread.h"
+#include "app/server/homeserver.h"
 #include "app/server/http/httpserver.h"
 #include "app/server/maintenance/databasecopy.h"
 #include "app/server/maintenance/distribution.h"
@@ -155,34 +156,69 @@ Result<std::unique_ptr<Service>> openServiceOrExit(const ServerOptions &options,
     return openService(options, clock);
 }
 
-/// Prints the link of \p invitation. Without `public-url`, uses \p listenUrl, and writes a note to \p notes
-/// if other computers cannot use that address.
-void printInvitation(Invitation invitation, const ServerOptions &options, const QUrl &listenUrl,
-                     std::FILE *notes)
+bool isWildcard(const QString &host) { return host == "0.0.0.0"_L1 || host == "::"_L1; }
+
+/// Returns the address and the key for the links to a server that listens on \p port.
+Result<Invitation> serverLink(const ServerOptions &options, int port)
 {
-    const bool hasPublicUrl = !options.publicUrl.isEmpty();
-    invitation.server = hasPublicUrl ? options.publicUrl : listenUrl.toString();
-    std::puts(qPrintable(invitation.link()));
-    if (!hasPublicUrl &&
-        (hasLoopbackHost(listenUrl) || listenUrl.host() == "0.0.0.0"_L1 || listenUrl.host() == "::"_L1))
-        std::fputs(
-            "Other computers cannot reach this address. Replace the part before the #, or set public-url.\n",
-            notes);
+    if (!options.isHome && !options.service.publicUrl.isEmpty())
+        return Invitation{options.service.publicUrl};
+    QUrl url;
+    url.setScheme(options.http.tlsKey.isEmpty() ? u"http"_s : u"https"_s);
+    url.setHost(options.http.host);
+    url.setPort(port);
+    if (!options.isHome)
+        return Invitation{url.toString()};
+    if (isWildcard(url.host()))
+        url.setHost(networkAddresses().value(0, u"127.0.0.1"_s));
+    TRY_ASSIGN(const QByteArray key, readKeyFingerprint(options.http.tlsCertificate));
+    return Invitation{.server = url.toString(), .key = key};
 }
 
-int invite(const ServerOptions &options, const Clock &clock)
+/// Writes a note to \p output if other computers may be unable to use the address in \p link.
+void printAddressNote(const Invitation &link, const ServerOptions &options, std::FILE *output)
 {
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    const auto invitation = (*service)->accounts().invite(options.invitationLifetime, options.username);
+    const QUrl url(link.server);
+    if (options.isHome && isWildcard(options.http.host)) {
+        const QStringList addresses = networkAddresses();
+        if (addresses.isEmpty())
+            std::fputs(
+                "This computer has no network address. Connect it, and run \"daybook-server link --home\".\n",
+                output);
+        else if (addresses.size() > 1)
+            std::fprintf(output, "If other computers cannot reach %s, replace it in the link with: %s\n",
+                         qPrintable(url.host()), qPrintable(addresses.sliced(1).join(" or "_L1)));
+    } else if (link.server != options.service.publicUrl && (hasLoopbackHost(url) || isWildcard(url.host()))) {
+        std::fputs(
+            "Other computers cannot reach this address. Use --home without --listen, or set public-url.\n",
+            output);
+    }
+}
+
+/// Returns \p invitation with the address and the key of \p server.
+QString completeLink(Invitation invitation, const Invitation &server)
+{
+    invitation.server = server.server;
+    invitation.key = server.key;
+    return invitation.link();
+}
+
+/// Runs `invite` or `link`.
+int printLink(const ServerOptions &options, const Clock &clock)
+{
+    const auto server = serverLink(options, options.http.port);
+    if (!server)
+        return fail(GeneralFailure, server.error());
+    Result<Invitation> invitation = *server;
+    if (options.command == ServerOptions::Command::Invite) {
+        const auto service = openService(options, clock);
+        invitation = service ? (*service)->accounts().invite(options.invitationLifetime, options.username)
+                             : service.error();
+    }
     if (!invitation)
         return fail(GeneralFailure, invitation.error());
-    QUrl listenUrl;
-    listenUrl.setScheme(options.http.tlsKey.isEmpty() ? u"http"_s : u"https"_s);
-    listenUrl.setHost(options.http.host);
-    listenUrl.setPort(options.http.port);
-    printInvitation(*invitation, options, listenUrl, stderr);
+    std::puts(qPrintable(completeLink(*invitation, *server)));
+    printAddressNote(*server, options, stderr);
     return Success;
 }
 
@@ -201,6 +237,10 @@ int serve(const ServerOptions &options, const Clock &clock)
     const auto lockHolder = isPostgres(location) ? std::unique_ptr<Database>() : Database::open(location);
     if (!lockHolder)
         return fail(GeneralFailure, withDatabaseName(lockHolder.error(), location));
+
+    if (const auto created = options.isHome ? createHomeCertificate(options.http.tlsKey) : Result<void>();
+        !created)
+        return fail(GeneralFailure, created.error());
 
     Metrics &metrics = (*service)->metrics();
     const auto handle = [&](const ServerRequest &request, ResponseCallback respond) {
@@ -222,10 +262,18 @@ int serve(const ServerOptions &options, const Clock &clock)
     std::printf("listening on %s\n", qPrintable((*server)->url()));
     if (*adminServer)
         std::printf("serving metrics on %s\n", qPrintable((*adminServer)->url()));
-    if (invitation && *invitation) {
-        std::puts("To create the first account, paste this link into Account > Sign In in Daybook:");
-        printInvitation(**invitation, options, QUrl((*server)->url()), stdout);
-    }
+    const auto link = serverLink(options, QUrl((*server)->url()).port());
+    if (!link)
+        return fail(GeneralFailure, link.error());
+    const bool needsAccount = invitation && *invitation;
+    if (options.isHome && !needsAccount)
+        std::printf("If the address has changed, paste this link into Account > Change Server Address:\n%s\n",
+                    qPrintable(link->link()));
+    if (needsAccount)
+        std::printf("To create the first account, paste this link into Account > Sign In in Daybook:\n%s\n",
+                    qPrintable(completeLink(**invitation, *link)));
+    if (options.isHome || needsAccount)
+        printAddressNote(*link, options, stdout);
     std::fflush(stdout);
 
     int signal = 0;
@@ -461,7 +509,8 @@ int main(int argc, char *argv[])
     const SystemClock clock;
     switch (options->command) {
     case ServerOptions::Command::Serve: return serve(*options, clock);
-    case ServerOptions::Command::Invite: return invite(*options, clock);
+    case ServerOptions::Command::Invite:
+    case ServerOptions::Command::PrintLink: return printLink(*options, clock);
     case ServerOptions::Command::AddAccount:
     case ServerOptions::Command::ChangePassword: return addAccountOrChangePassword(*options, clock);
     case ServerOptions::Command::RemoveAccount: return removeAccount(*options, clock);

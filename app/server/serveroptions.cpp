@@ -8,6 +8,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QMap>
 #include <QRegularExpression>
 #include <QUrl>
@@ -82,8 +83,8 @@ Result<void> setAdminListenAddress(ServerOptions &options, const QString &value)
 
 Result<void> setPublicUrl(ServerOptions &options, const QString &value)
 {
-    options.publicUrl = canonicalServerAddress(value);
-    if (options.publicUrl.isEmpty())
+    options.service.publicUrl = canonicalServerAddress(value);
+    if (options.service.publicUrl.isEmpty())
         return invalidValue(value, "a URL such as https://daybook.example.org");
     return {};
 }
@@ -202,9 +203,17 @@ const QList<OptionSpec> settings = {
      "sqlite:///PATH or postgresql://USER@HOST/DATABASE\n"
      "(default: ~/.local/share/daybook-server/server.sqlite)",
      setDatabase},
-    {u"listen"_s, "HOST:PORT", "IP address and port; port 0 selects a free port\n(default: 127.0.0.1:8640)",
+    {u"home"_s, nullptr,
+     "Serve the home network with HTTPS and a lasting\nkey, whose fingerprint is part of each link",
+     [](ServerOptions &options, const QString &value) -> Result<void> {
+         TRY(assign(options.isHome, value));
+         return options.isHome ? assign(options.http.host, u"0.0.0.0"_s)
+                               : Result<void>(); // `listen` is applied later.
+     }},
+    {u"listen"_s, "HOST:PORT",
+     "IP address and port; port 0 selects a free port\n(default: 127.0.0.1:8640; --home: 0.0.0.0:8640)",
      [](auto &options, auto &value) { return setListenAddress(options.http, value); }},
-    {u"public-url"_s, "URL", "Address of the server in invitation links\n(default: the listen address)",
+    {u"public-url"_s, "URL", "Address in the links for phones, and without\n--home also for computers",
      setPublicUrl},
     {u"admin-listen"_s, "HOST:PORT",
      "Serve /metrics only here, over plain HTTP,\ntogether with /livez and /readyz", setAdminListenAddress},
@@ -269,16 +278,24 @@ const QList<CommandSpec> commands = {
      {},
      "SIGHUP reloads the TLS certificate and key.\n\n"
      "Examples:\n"
-     "  daybook-server serve\n"
+     "  daybook-server serve --home\n"
      "  daybook-server serve --listen 0.0.0.0:8640 --tls-cert chain.pem --tls-key key.pem"},
     {Command::Invite,
      nullptr,
      "invite",
      "Print a link to sign up or reset a password",
-     {u"username"_s, u"expires"_s, u"public-url"_s},
+     {u"username"_s, u"expires"_s, u"home"_s, u"listen"_s, u"public-url"_s},
      "The link works once, even if registration is closed. With --username, it sets\n"
      "a new password for that account instead of creating an account.\n\n"
-     "Examples:\n  daybook-server invite\n  daybook-server invite --username ana --expires 1h"},
+     "Examples:\n  daybook-server invite --home\n  daybook-server invite --username ana --expires 1h"},
+    {Command::PrintLink,
+     nullptr,
+     "link",
+     "Print the link with the current address",
+     {u"home"_s, u"listen"_s},
+     "The link has the address and the key of a server that runs with --home. It is\n"
+     "not secret. Paste it into each computer after the address has changed.\n\n"
+     "Example:\n  daybook-server link --home"},
     {Command::AddAccount,
      "account",
      "add",
@@ -424,8 +441,8 @@ A setting can also be given as an environment variable (DAYBOOK_SERVER_LISTEN fo
 line overrides the environment, which overrides the file.
 
 Examples:
-  daybook-server account add --username ana
-  daybook-server serve --listen 127.0.0.1:8640
+  daybook-server serve --home
+  daybook-server invite --home
 
 Exit status: 0 on success, 1 on failure, 2 for a usage error.)";
 
@@ -537,10 +554,10 @@ Result<CommandSpec> selectedCommand(const CLI::App &app)
         const QString last = names.takeLast();
         return usageError(u"A command is required: %1 or %2."_s.arg(names.join(", "_L1), last));
     }
-    return usageError(
-        u"A command is required: serve, invite, account, session, webhook, purge, check, distribute, copy, "
-        u"backup, restore "
-        "or restored."_s);
+    return usageError(u"A command is required: serve, invite, link, account, session, webhook, purge, check, "
+                      u"distribute, copy, "
+                      u"backup, restore "
+                      "or restored."_s);
 }
 
 Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, const OptionValues &values)
@@ -635,6 +652,22 @@ Result<void> applySettings(ServerOptions &options, const OptionValues &commandLi
     return {};
 }
 
+/// Selects the certificate of a home server. It is a file of its own, so that it outlasts a lost database.
+Result<void> applyHome(ServerOptions &options, const QProcessEnvironment &environment)
+{
+    if (!options.isHome)
+        return options.command == Command::PrintLink ? usageError(u"\"link\" requires --home."_s)
+                                                     : Result<void>();
+    if (!options.http.tlsCertificate.isEmpty() || !options.http.tlsKey.isEmpty())
+        return usageError(u"--home has its own certificate. Remove --tls-cert and --tls-key, or --home."_s);
+    if (options.service.registrationOpen)
+        return usageError(u"With --home, each account needs an invitation. Remove --registration open."_s);
+    const QString &location = options.service.databaseLocation;
+    const QDir folder = QFileInfo(isPostgres(location) ? defaultDatabase(environment) : location).dir();
+    options.http.tlsCertificate = options.http.tlsKey = folder.filePath(u"home.pem"_s);
+    return {};
+}
+
 Result<void> checkConsistency(const ServerOptions &options)
 {
     const HttpOptions &http = options.http;
@@ -642,7 +675,7 @@ Result<void> checkConsistency(const ServerOptions &options)
         return usageError(u"--tls-cert and --tls-key must be used together."_s);
     if (http.tlsKey.isEmpty() && !options.allowPlainHttp && isLoopback(http.host) == false)
         return usageError(
-            u"Plain HTTP on %1 would expose passwords and entries to the network. Add --tls-cert "
+            u"Plain HTTP on %1 would expose passwords and entries to the network. Add --home, or --tls-cert "
             "and --tls-key, listen on 127.0.0.1 behind a TLS proxy, or add --allow-plain-http "
             "if the network is trusted."_s.arg(http.host));
     if (options.service.tombstoneRetention < options.service.responseRetention)
@@ -685,6 +718,7 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
     TRY_ASSIGN(const CommandSpec command, selectedCommand(app));
     TRY(applyCommand(options, command, values));
     TRY(applySettings(options, values, environment));
+    TRY(applyHome(options, environment));
     TRY(checkConsistency(options));
     return options;
 }

@@ -27,6 +27,7 @@ struct ServerOptions
     enum class Command {
         Serve,
         Invite,
+        PrintLink,
         AddAccount,
         ChangePassword,
         RemoveAccount,
@@ -55,7 +56,7 @@ struct ServerOptions
     HttpOptions http = {.port = 8640};
     std::optional<HttpOptions> adminHttp; ///< the listener for metrics and health checks, if any
     bool allowPlainHttp = false;
-    QString publicUrl; ///< the address in invitation links; empty to use the listen address
+    bool isHome = false; ///< `http` then names the file with the lasting key and certificate
     QString logLevel = QStringLiteral("warning"); ///< see installJsonLogger()
 
     // Arguments of individual commands.

@@ -281,11 +281,13 @@ Tracker newTracker(Tracker definition, Instant now, Random &random)
 
 bool isAvailableOnPhone(const Tracker &tracker) { return tracker.stored.record && tracker.isActive(); }
 
-QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll)
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll, bool canRead)
 {
-    if (includesAll)
-        return {allTrackersGrant};
     QStringList grants;
+    if (canRead)
+        grants += readGrant;
+    if (includesAll)
+        return grants << allTrackersGrant;
     for (const Tracker &tracker : trackers)
         grants += trackerGrantPrefix + tracker.id.toString();
     return grants;

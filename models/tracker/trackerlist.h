@@ -67,9 +67,12 @@ Tracker newTracker(Tracker definition, Instant now = systemClock().now(), Random
 inline constexpr QLatin1StringView allTrackersGrant("trackers");   ///< includes future trackers
 inline constexpr QLatin1StringView trackerGrantPrefix("tracker:"); ///< followed by a Tracker::id
 
+inline constexpr QLatin1StringView readGrant("read"); ///< the recent entries of the granted trackers
+
 /// Returns true if a phone can show \p tracker.
 bool isAvailableOnPhone(const Tracker &tracker);
-/// Returns the grants for \p trackers. If \p includesAll is true, they cover all trackers.
-QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll);
+/// Returns the grants for \p trackers. If \p includesAll is true, they cover all trackers. \p canRead adds
+/// the readGrant.
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll, bool canRead = false);
 
 } // namespace daybook

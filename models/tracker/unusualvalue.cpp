@@ -53,66 +53,106 @@ std::optional<Sample> sampleOf(const TrackerField &field, const EntryFields &ent
     return sampleOf(field, entry.value(field.key), entry.recordedAt);
 }
 
-/// Returns true if \p value is a body weight that is too high even without other values to compare.
-bool isImplausibleWeight(const TrackerField &field, const Quantity &value)
+/// Half of the smallest difference between two numbers. It excludes a limit from a UsualRange.
+constexpr double halfStep = 0.0005;
+
+/// Returns the numbers that are possible for a person, which needs no other values to compare.
+UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
 {
-    constexpr int maxKilograms = 400;
-    if (field.key != u"weight")
-        return false;
-    const auto conversion = conversionBetween(value.unit, QStringLiteral("kg"));
-    return conversion && (*conversion)(Rational(value.number)) > Rational(maxKilograms);
+    const auto limit = [&field](qint64 number, const char *unit, double fallback) {
+        const auto displayed =
+            field.toDisplay(Quantity{*Decimal::fromThousandths(number * 1000), QString::fromLatin1(unit)});
+        return displayed ? displayed->toDouble() : fallback;
+    };
+    UsualRange range;
+    if (field.key == u"weight")
+        range.maximum = limit(400, "kg", range.maximum);
+    else if (field.key == u"glucose") // Other numbers are probably in the other unit.
+        range = {limit(20, "mg/dL", range.minimum), limit(1000, "mg/dL", range.maximum)};
+    else if (field.isDuration() && tracker.subject() == Subject::Sleep) // 730 may be typed for 7:30.
+        range.maximum = limit(86'400, "s", range.maximum);
+    return range;
 }
 
-/// Returns true if \p value is a sleep of more than a day, such as 730 typed for 7:30.
-bool isImplausibleSleep(const Tracker &tracker, const Quantity &value)
-{
-    constexpr qint64 maxSeconds = 86'400;
-    return value.unit == u"s" && value.number.thousandths() > maxSeconds * 1000 &&
-           tracker.subject() == Subject::Sleep;
-}
-
-/// Returns true if \p value is probably in the other unit of glucose.
-bool isImplausibleGlucose(const TrackerField &field, const Quantity &value)
-{
-    const auto conversion = conversionBetween(value.unit, QStringLiteral("mg/dL"));
-    if (field.key != u"glucose" || !conversion)
-        return false;
-    const Rational number = (*conversion)(Rational(value.number));
-    return number < Rational(20) || number > Rational(1000);
-}
-
-/// Returns true if the measurement \p value is probably a typing error. \p earlier is not empty.
-bool isFarFrom(const TrackerField &field, double value, const QList<Sample> &earlier)
+/// Returns the measurements that are no likely typing errors. \p earlier is not empty.
+UsualRange measurementRange(const TrackerField &field, TrackerKind kind, const QList<Sample> &earlier)
 {
     const auto [lowest, highest] = std::ranges::minmax(earlier, {}, &Sample::number);
-    // Ratios mean nothing near zero, or on a rating scale.
-    if (lowest.number <= 0 || std::max(value, highest.number) <= maximumRating)
-        return false;
+    if (lowest.number <= 0) // Ratios mean nothing near zero, or on a rating scale.
+        return {};
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
     // of the difference leaves room for real changes.
     const bool isMass = dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight";
     const double factor = isMass ? 1.6 : 5;
-    return value >= highest.number * factor || value * factor <= lowest.number;
+    UsualRange range{.maximum = std::max<double>(highest.number * factor - halfStep, maximumRating)};
+    if (highest.number > maximumRating &&
+        kind != TrackerKind::DailyTotal) // A nap is much shorter than a night.
+        range.minimum = lowest.number / factor + halfStep;
+    return range;
 }
 
-/// Returns true if a meter has advanced to \p reading much faster than in \p earlier, which starts with the
-/// newest reading.
-bool isTooFast(const Sample &reading, const QList<Sample> &earlier)
+/// Returns the highest reading after \p previous that has no misplaced decimal point.
+double maxTypedReading(double previous)
+{
+    constexpr double minComparedReading = 1000; // The readings of a new meter multiply quickly.
+    constexpr double factor = 5;                // Half of the effect of a misplaced decimal point.
+    return previous >= minComparedReading ? previous * factor - halfStep : UsualRange().maximum;
+}
+
+/// Returns the highest reading at \p time for which a meter has not advanced much faster than in \p earlier,
+/// which starts with the newest reading.
+double maxConsumedReading(const EntryTime &time, const QList<Sample> &earlier)
 {
     // Heating uses about ten times as much in winter as in summer.
     constexpr double factor = 20;
     constexpr std::chrono::hours minHistory(20); // The usual rate needs readings of about a day.
-    const auto elapsed = [](const Sample &from, const Sample &to) -> Milliseconds {
-        return approximateInstant(to.recordedAt) - approximateInstant(from.recordedAt);
-    };
     // Consumption within a day is too uneven to be judged.
-    const auto rate = [&elapsed](const Sample &from, const Sample &to) {
-        const auto duration = std::max<Milliseconds>(elapsed(from, to), std::chrono::days(1));
-        return (to.number - from.number) / double(duration.count());
+    const auto atLeastOneDay = [](Milliseconds duration) {
+        return double(std::max<Milliseconds>(duration, std::chrono::days(1)).count());
     };
-    const double usual = rate(earlier.last(), earlier.first());
-    return usual > 0 && elapsed(earlier.last(), earlier.first()) >= minHistory &&
-           rate(earlier.first(), reading) >= usual * factor;
+    const Sample &previous = earlier.first();
+    const Instant previousAt = approximateInstant(previous.recordedAt);
+    const Milliseconds history = previousAt - approximateInstant(earlier.last().recordedAt);
+    const double usualRate = (previous.number - earlier.last().number) / atLeastOneDay(history);
+    if (usualRate <= 0 || history < minHistory)
+        return UsualRange().maximum;
+    return previous.number + usualRate * factor * atLeastOneDay(approximateInstant(time) - previousAt) -
+           halfStep;
+}
+
+bool isMeter(const Tracker &tracker, const TrackerField &field)
+{
+    return tracker.aggregationOf(field) == TrackerKind::Meter;
+}
+
+bool isReplacement(const Tracker &tracker, const TrackerField &field, const EntryFields &entry)
+{
+    return isMeter(tracker, field) && entry.replacedReadings.contains(field.key);
+}
+
+/// A meter reading without a time fits among the readings of its date by its value.
+bool hasKnownOrder(const EntryTime &first, const EntryTime &second)
+{
+    return first.date() != second.date() || (first.time() && second.time());
+}
+
+/// Returns the values in \p entries with which a value at \p time is compared, nearest first.
+QList<Sample> comparedSamples(const Tracker &tracker, const TrackerField &field, const QList<Entry> &entries,
+                              const EntryTime &time)
+{
+    const bool isReading = isMeter(tracker, field);
+    QList<Sample> samples;
+    for (const Entry &other : entries) {
+        const auto sample = sampleOf(field, other.fields);
+        if (sample && (!isReading || hasKnownOrder(other.fields.recordedAt, time)))
+            samples += *sample;
+        if (samples.size() == maxComparedValues || isReplacement(tracker, field, other.fields))
+            break;
+    }
+    if (isReading && samples.size() > 1 && !samples[0].recordedAt.time() &&
+        samples[0].recordedAt.date() == samples[1].recordedAt.date() && samples[0].number < samples[1].number)
+        samples.removeFirst(); // It was not the last reading of its date.
+    return samples;
 }
 
 /// Finds a pair such as 80/120 if the first field is known to have the higher value.
@@ -132,12 +172,12 @@ std::optional<UnusualValue> findSwappedPair(const Tracker &tracker, const QList<
         return first->number <=> second->number;
     };
     const auto isDescending = [&](const Entry &other) { return std::is_gt(order(other.fields)); };
-    const bool isPressure = fields[0].key == u"systolic" && fields[1].key == u"diastolic";
+
     if (!std::is_lt(order(entry)))
         return {};
     constexpr qsizetype minExamples = 3;
-    const bool isFirstHigher =
-        isPressure || (earlier.size() >= minExamples && std::ranges::all_of(earlier, isDescending));
+    const bool isFirstHigher = hasDescendingPair(tracker) ||
+                               (earlier.size() >= minExamples && std::ranges::all_of(earlier, isDescending));
     if (!isFirstHigher)
         return {};
     return UnusualValue{.reason = UnusualValue::Reason::Swapped,
@@ -151,47 +191,25 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
 {
     using enum UnusualValue::Reason;
     const TrackerKind kind = tracker.aggregationOf(field);
-    const bool isMeter = kind == TrackerKind::Meter;
     if (kind == TrackerKind::Amount) // Amounts vary too much to be judged.
         return {};
-    const auto isReplacement = [&](const EntryFields &fields) {
-        return isMeter && fields.replacedReadings.contains(field.key);
-    };
     // In a replacement, the old meter continues the series.
     const auto continuation = [&](const EntryFields &fields) {
-        if (isReplacement(fields))
+        if (isReplacement(tracker, field, fields))
             return sampleOf(field, fields.replacedReading(field.key), fields.recordedAt);
         return sampleOf(field, fields);
     };
-    // A meter reading without a time fits among the readings of its date by its value.
-    const auto hasKnownOrder = [&](const EntryFields &other) {
-        return !isMeter || other.recordedAt.date() != entry.recordedAt.date() ||
-               (other.recordedAt.time() && entry.recordedAt.time());
-    };
-    QList<Sample> earlier;
-    for (const Entry &other : adjacent.earlier) {
-        if (const auto sample = sampleOf(field, other.fields); sample && hasKnownOrder(other.fields))
-            earlier += *sample;
-        if (earlier.size() == maxComparedValues || isReplacement(other.fields))
-            break;
-    }
-    if (isMeter && earlier.size() > 1 && !earlier[0].recordedAt.time() &&
-        earlier[0].recordedAt.date() == earlier[1].recordedAt.date() && earlier[0].number < earlier[1].number)
-        earlier.removeFirst(); // It was not the last reading of its date.
+    const QList<Sample> earlier = comparedSamples(tracker, field, adjacent.earlier, entry.recordedAt);
     const auto value = continuation(entry);
     const auto compared = [&](UnusualValue::Reason reason) {
-        return UnusualValue{reason, field, isReplacement(entry), value.value_or(Sample()).typed,
-                            earlier.first().typed};
+        return UnusualValue{reason, field, isReplacement(tracker, field, entry),
+                            value.value_or(Sample()).typed, earlier.first().typed};
     };
     const bool hasEarlier = value && !earlier.isEmpty();
-    if (value && !hasEarlier &&
-        (isImplausibleWeight(field, value->typed) || isImplausibleSleep(tracker, value->typed) ||
-         isImplausibleGlucose(field, value->typed)))
+    if (value && !hasEarlier && !plausibleRange(tracker, field).contains(value->number))
         return UnusualValue{.reason = Implausible, .field = field, .value = value->typed};
-    if (!isMeter) { // A nap is much shorter than a night.
-        const bool isPart =
-            kind == TrackerKind::DailyTotal && hasEarlier && value->number < earlier.first().number;
-        if (hasEarlier && !isPart && isFarFrom(field, value->number, earlier))
+    if (kind != TrackerKind::Meter) {
+        if (hasEarlier && !measurementRange(field, kind, earlier).contains(value->number))
             return compared(FarFromPreviousValues);
         return {};
     }
@@ -201,9 +219,9 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
         return compared(BelowPreviousReading);
     std::optional<Sample> next;
     for (const Entry &other : adjacent.later) {
-        if (hasKnownOrder(other.fields))
+        if (hasKnownOrder(other.fields.recordedAt, entry.recordedAt))
             next = continuation(other.fields);
-        if (next || isReplacement(other.fields))
+        if (next || isReplacement(tracker, field, other.fields))
             break;
     }
     if (const auto own = sampleOf(field, entry); own && next && own->number > next->number)
@@ -211,12 +229,9 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
             .reason = AboveNextReading, .field = field, .value = own->typed, .adjacentValue = next->typed};
     if (!hasEarlier)
         return {};
-    constexpr double minComparedReading = 1000; // The readings of a new meter multiply quickly.
-    constexpr double farFactor = 5;             // Half of the effect of a misplaced decimal point.
-    const double previous = earlier.first().number;
-    if (previous >= minComparedReading && value->number >= previous * farFactor)
+    if (value->number > maxTypedReading(earlier.first().number))
         return compared(FarFromPreviousValues);
-    if (isTooFast(*value, earlier))
+    if (value->number > maxConsumedReading(entry.recordedAt, earlier))
         return compared(HighConsumption);
     return {};
 }
@@ -348,6 +363,29 @@ std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const Entry
     if (!first && adjacent.now && approximateInstant(entry.recordedAt) > *adjacent.now + maxTimeAhead)
         first = UnusualValue{.reason = UnusualValue::Reason::InFuture, .field = fields.first()};
     return first;
+}
+
+UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const QList<Entry> &earlier,
+                      const EntryTime &time)
+{
+    const TrackerKind kind = tracker.aggregationOf(field);
+    if (kind == TrackerKind::Amount || isCatchAll(tracker))
+        return {};
+    const QList<Sample> samples = comparedSamples(tracker, field, earlier, time);
+    if (samples.isEmpty())
+        return plausibleRange(tracker, field);
+    if (kind != TrackerKind::Meter)
+        return measurementRange(field, kind, samples);
+    if (field.canRunBackward)
+        return {};
+    const double previous = samples.first().number;
+    return {previous, std::min(maxTypedReading(previous), maxConsumedReading(time, samples))};
+}
+
+bool hasDescendingPair(const Tracker &tracker)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    return fields.size() >= 2 && fields[0].key == u"systolic" && fields[1].key == u"diastolic";
 }
 
 QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Entry> &entries)

@@ -2,6 +2,8 @@
 
 #include "models/tracker/tracker.h"
 
+#include <limits>
+
 namespace daybook {
 
 /// Some entries of one tracker around a point in time. Both lists start with the nearest entry.
@@ -46,6 +48,24 @@ struct UnusualValue
 /// a typing error. \p adjacent must not contain \p entry itself. See checkEntry().
 std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const EntryFields &entry,
                                              const AdjacentEntries &adjacent);
+
+/// The numbers that are not unusual for one field, in its display unit. Both limits are included.
+struct UsualRange
+{
+    double minimum = -std::numeric_limits<double>::infinity();
+    double maximum = std::numeric_limits<double>::infinity();
+
+    bool contains(double number) const { return minimum <= number && number <= maximum; }
+};
+
+/// Returns the numbers of \p field that findUnusualValue() accepts for a new entry at \p time. \p earlier
+/// starts with the nearest entry, and there is no later entry.
+UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const QList<Entry> &earlier = {},
+                      const EntryTime &time = {});
+
+/// Returns true if findUnusualValue() expects the first visible field of \p tracker to exceed the second,
+/// even without earlier entries.
+bool hasDescendingPair(const Tracker &tracker);
 
 /// A stored entry whose unusual value no user has confirmed.
 struct UnlikelyEntry

@@ -86,13 +86,13 @@ public:
           m_manager(manager),
           m_input(input),
           m_movedAccountId(std::move(movedAccountId)),
-          m_client(manager.createTransport())
+          m_client(manager.createTransport(manager.transportDecorator, input.key))
     {
         if (!manager.signIn.isFinished())
             manager.signIn.cancel();
         manager.signIn = QFuture<void>(future());
         connect(&m_client, &AuthClient::signedUp, this, &SignInCall::signIn);
-        connect(&m_client, &AuthClient::failed, this, &SignInCall::finish);
+        connect(&m_client, &AuthClient::failed, this, &SignInCall::fail);
         connect(&m_client, &AuthClient::signedIn, this, [this](const AuthClient::Session &session) {
             m_session = session;
             continueAfterDiscard();
@@ -127,7 +127,33 @@ private:
         if (m_manager.options.usesOwnTokens)
             return Error{ErrorKind::InvalidArgument,
                          u"with AccountOptions::usesOwnTokens, call signInAs()"_s};
+        if (!m_input.key.isEmpty() && QUrl(m_input.server).scheme() != "https"_L1)
+            return Error{ErrorKind::InvalidArgument, u"a key requires HTTPS"_s};
         return m_manager.database.path.isEmpty() ? notOpenError() : Result<void>();
+    }
+
+    void fail(const AccountError &error)
+    {
+        if (m_input.key.isEmpty() || !error.untrustedCertificate)
+            return finish(error);
+        // The caller must not offer to trust a key that contradicts the link.
+        finish(AccountError(
+            {ErrorKind::Rejected, u"the server does not have the key in the link"_s, keyMismatchCode}));
+    }
+
+    /// Returns true if the server has proved that it has the key that is pinned for \p account.
+    bool hasKeyOf(const Account &account) const
+    {
+        return !m_input.key.isEmpty() && m_input.key == m_manager.q.trustedKey(account.serverOrigin);
+    }
+
+    Result<void> pinKey() const
+    {
+        if (m_input.key.isEmpty())
+            return {};
+        return m_manager.storeTrust([this](const TrustedCertificates &trusted) {
+            return trusted.trust({QUrl(m_session.account.serverOrigin).authority(), m_input.key});
+        });
     }
 
     /// Waits for a running discard, because the sync after the sign-in would send its remaining changes.
@@ -155,12 +181,14 @@ private:
             const bool isMoveConfirmed = !m_movedAccountId.isEmpty();
             if (isMoveConfirmed && remote.serverAccountId != m_movedAccountId) {
                 revoke({Outcome::DifferentAccount, remote, current});
-            } else if (moved && isMoveConfirmed) {
+            } else if (moved && (isMoveConfirmed || hasKeyOf(*moved))) {
                 if (CredentialStore(m_manager.credentialScope(*moved)).usesFile())
                     m_input.isTokenFileAllowed = true;
                 storeTokens([this, previous = *moved] { changeServer(previous); });
             } else if (moved) {
                 revoke({Outcome::ServerMoved, remote, *moved});
+            } else if (isKnown && !isMoveConfirmed && !m_input.key.isEmpty() && !hasKeyOf(remote)) {
+                revoke({Outcome::ServerMoved, remote, remote});
             } else {
                 storeTokens([this, current, isKnown] { finish(commit(current, !isKnown)); });
             }
@@ -202,7 +230,11 @@ private:
                 finish(
                     AccountError({ErrorKind::Credentials, u"no keychain is available to store the session"_s},
                                  AccountError::Reason::NoKeychain));
-            else if (!isCanceled())
+            else if (isCanceled())
+                return;
+            else if (const auto pinned = pinKey(); !pinned)
+                finish(AccountError(pinned.error()));
+            else
                 onStored();
         });
     }
@@ -343,11 +375,23 @@ std::unique_ptr<TokenStore> AccountManagerPrivate::createTokenStore(const Accoun
     return std::make_unique<CredentialStore>(credentialScope(account));
 }
 
-std::unique_ptr<Transport> AccountManagerPrivate::createTransport(const TransportDecorator &decorator) const
+std::unique_ptr<Transport> AccountManagerPrivate::createTransport(const TransportDecorator &decorator,
+                                                                  const QByteArray &key) const
 {
     std::unique_ptr<Transport> transport = std::make_unique<NetworkTransport>(
-        TrustedCertificates(options.certificatesPath), options.prepareRequest);
+        key.isEmpty() ? TrustedCertificates(options.certificatesPath) : TrustedCertificates::only(key),
+        options.prepareRequest);
     return decorator ? decorator(std::move(transport)) : std::move(transport);
+}
+
+Result<void>
+AccountManagerPrivate::storeTrust(const std::function<bool(const TrustedCertificates &)> &change) const
+{
+    if (database.path.isEmpty())
+        return notOpenError();
+    if (!change(TrustedCertificates(options.certificatesPath)))
+        return Error{ErrorKind::StoreReadOnly, options.certificatesPath};
+    return {};
 }
 
 QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, const QList<Fault> &faults)
@@ -538,13 +582,34 @@ Result<void> AccountManager::changeAddress(const QString &previous, const QStrin
 
 Result<void> AccountManager::trustCertificate(const ServerCertificate &certificate)
 {
-    if (d->database.path.isEmpty())
-        return notOpenError();
-    if (!TrustedCertificates(d->options.certificatesPath).trust(certificate))
-        return Error{ErrorKind::StoreReadOnly, d->options.certificatesPath};
+    TRY(d->storeTrust([&](const TrustedCertificates &trusted) { return trusted.trust(certificate); }));
     if (d->onCertificateTrusted)
         d->onCertificateTrusted();
     return {};
+}
+
+Result<void> AccountManager::trustAuthority(const QString &server, const QString &path)
+{
+    constexpr qint64 maxFileBytes = 64 * 1024;
+    QFile file(path);
+    const QByteArray content = file.open(QIODevice::ReadOnly) ? file.read(maxFileBytes) : QByteArray();
+    const QSslCertificate authority(content, content.contains("-----BEGIN") ? QSsl::Pem : QSsl::Der);
+    if (authority.isNull())
+        return Error{
+            ErrorKind::InvalidArgument,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "%1 is not a readable certificate; choose the root "
+                                                   "certificate of the server's authority, such as root.crt"))
+                .arg(path)};
+    TRY(d->storeTrust(
+        [&](const TrustedCertificates &trusted) { return trusted.trustAuthority(server, authority); }));
+    if (d->onCertificateTrusted)
+        d->onCertificateTrusted();
+    return {};
+}
+
+QByteArray AccountManager::trustedKey(const QString &url) const
+{
+    return TrustedCertificates(d->options.certificatesPath).trustedFingerprint(QUrl(url).authority());
 }
 
 Result<void> AccountManager::signOut(AccountId id)

@@ -26,6 +26,9 @@ struct SignInInput
     QString username;
     QString password;
     bool isTokenFileAllowed = false; ///< the user has chosen TokenFallback::PrivateFile for this session
+    /// The ServerCertificate::fingerprint from a link, if any. The password is sent only to a server with
+    /// this key, which is pinned after the sign-in. An account that has this key follows it to a new address.
+    QByteArray key = {};
 };
 
 /// The result of a sign-in whose password the server has accepted.
@@ -38,7 +41,8 @@ struct SignInResult
         ReplacesAccount,
         /// Signed in, and the account has the new address. `previous` has the old address.
         ServerChanged,
-        /// Not signed in. The server claims to have the account `previous`, which has another address. Any
+        /// Not signed in. The server claims to have the account `previous`, which has another address or key.
+        /// Any
         /// server can claim that, so call AccountManager::changeServer() only if the user confirms the move.
         ServerMoved,
         /// Not signed in. AccountManager::changeServer() has found another account at the new address.
@@ -129,9 +133,15 @@ public:
     /// Moves all accounts from the address \p previous to \p next, without their tokens. Call
     /// Database::reload() afterward. Fails with NotFound if no account has that address.
     Result<void> changeAddress(const QString &previous, const QString &next);
-    /// Trusts \p certificate permanently. Call this only after the user has confirmed its fingerprint. See
-    /// AccountError::untrustedCertificate and ServiceStatus::untrustedCertificate.
+    /// Trusts the key of \p certificate permanently. Call this only after the user has confirmed its
+    /// fingerprint. See AccountError::untrustedCertificate and ServiceStatus::untrustedCertificate.
     Result<void> trustCertificate(const ServerCertificate &certificate);
+    /// Trusts the certificate authority in the PEM or DER file \p path for \p server, which is a
+    /// ServerCertificate::server, and for no other server. Unlike a key, an authority outlasts renewals.
+    /// Fails with InvalidArgument if the file has no certificate.
+    Result<void> trustAuthority(const QString &server, const QString &path);
+    /// Returns the ServerCertificate::fingerprint that is pinned for the server of \p url, or an empty array.
+    QByteArray trustedKey(const QString &url) const;
 
     /// Signs out account \p id without waiting for the network. Its records stay in the database, and its
     /// unsynced changes are sent after its next sign-in. Does nothing for the local-only account.

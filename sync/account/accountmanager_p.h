@@ -13,6 +13,7 @@ namespace daybook {
 
 class AccountRepository;
 class Transaction;
+class TrustedCertificates;
 
 /// The state of an AccountManager, and its functions for Database and AccountManagement.
 class DAYBOOKSYNC_EXPORT AccountManagerPrivate
@@ -31,9 +32,14 @@ public:
     /// Returns the location of the tokens of \p account. Thread-safe.
     CredentialScope credentialScope(const Account &account) const;
     std::unique_ptr<TokenStore> createTokenStore(const Account &account) const;
-    /// Returns a transport that applies the options and \p decorator. Thread-safe.
-    std::unique_ptr<Transport> createTransport(const TransportDecorator &decorator) const;
+    /// Returns a transport that applies the options and \p decorator. If \p key is set, it trusts only that
+    /// key. Thread-safe.
+    std::unique_ptr<Transport> createTransport(const TransportDecorator &decorator,
+                                               const QByteArray &key = {}) const;
     std::unique_ptr<Transport> createTransport() const { return createTransport(transportDecorator); }
+
+    /// Calls \p change, which returns false if it cannot write the file.
+    Result<void> storeTrust(const std::function<bool(const TrustedCertificates &)> &change) const;
 
     /// Works like AccountManager::endSession(). The request is subject to \p faults, and is not logged.
     QFuture<EndedSession> endSession(const Account &account, const QList<Fault> &faults);

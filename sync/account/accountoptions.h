@@ -25,7 +25,8 @@ struct AccountOptions
     /// Separates the sessions of several databases. The default is the absolute path of the database, so a
     /// copy of the file has no session. Changing the scope signs the users out.
     QString sessionScope = {};
-    /// The file of the self-signed certificates that the user trusts. The default is next to the database.
+    /// The file of the keys and certificate authorities that the user trusts. The default is next to the
+    /// database.
     QString certificatesPath = {};
     /// Called before each request, for example to add a header for a proxy or to set a QSslConfiguration. The
     /// library's own URL, headers and attributes take precedence. Runs in several threads at the same time.

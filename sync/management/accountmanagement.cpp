@@ -4,6 +4,7 @@
 #include "sync/account/pendingcall.h"
 #include "sync/account/replyerror.h"
 #include "sync/account/tokenprovider.h"
+#include "sync/core/account/serveraddress.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/management/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
@@ -202,7 +203,7 @@ QFuture<AccountResult<Pairing>> AccountManagement::createPairing(const QString &
 {
     const auto decode = [](const QByteArray &body, const Account &account) {
         std::optional<Pairing> pairing = decodePairing(body);
-        if (pairing)
+        if (pairing && canonicalServerAddress(pairing->pageAddress).isEmpty())
             pairing->pageAddress = account.serverOrigin + QLatin1StringView(path::webApp) + u'/';
         return pairing;
     };

@@ -5,6 +5,7 @@
 #include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QSslError>
+#include <QSslKey>
 
 namespace daybook {
 
@@ -14,13 +15,29 @@ namespace {
 
 using Completion = TransportReply::Completion;
 
-QNetworkRequest toNetworkRequest(const TransportRequest &request, const RequestHook &hook)
+void applyAuthorities(QNetworkRequest &request, const TrustedCertificates &trusted)
+{
+    const QSslCertificate authority = trusted.authority(request.url().authority());
+    if (authority.isNull() && trusted.trustsSystemAuthorities())
+        return;
+    QSslConfiguration configuration = request.sslConfiguration();
+    if (authority.isNull()) // Every certificate then causes an error, so that its key is checked.
+        configuration.setCaCertificates({});
+    else
+        configuration.addCaCertificate(authority);
+    request.setSslConfiguration(configuration);
+}
+
+QNetworkRequest toNetworkRequest(const TransportRequest &request, const TrustedCertificates &trusted,
+                                 const RequestHook &hook)
 {
     QNetworkRequest result(request.url);
     if (hook) { // Runs first, so that it cannot redirect the tokens or enable a cache.
         hook(result);
         result.setUrl(request.url);
     }
+    if (request.url.scheme() == "https"_L1)
+        applyAuthorities(result, trusted);
     for (const auto &[name, value] : request.headers)
         result.setRawHeader(name, value);
     if (!request.acceptsCompression) // By default, Qt accepts compression and decodes the response.
@@ -35,10 +52,10 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request, const RequestH
     return result;
 }
 
-QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const RequestHook &hook,
-                                 const TransportRequest &request)
+QNetworkReply *startNetworkReply(QNetworkAccessManager &network, const TrustedCertificates &trusted,
+                                 const RequestHook &hook, const TransportRequest &request)
 {
-    const QNetworkRequest networkRequest = toNetworkRequest(request, hook);
+    const QNetworkRequest networkRequest = toNetworkRequest(request, trusted, hook);
     if (request.method == "GET")
         return network.get(networkRequest);
     if (request.method == "POST")
@@ -65,7 +82,7 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
                  const TransportRequest &request, Transport::Handler handler)
     : QObject(&network),
       m_handler(std::move(handler)),
-      m_reply(startNetworkReply(network, hook, request)),
+      m_reply(startNetworkReply(network, trusted, hook, request)),
       m_maxReplyBytes(request.maxReplyBytes)
 {
     m_reply->setParent(this);
@@ -86,15 +103,15 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
     m_timeoutTimer.start(request.timeout);
 }
 
-/// Ignores \p errors if the certificate is pinned. Other SSL errors still apply, because Qt may resend the
+/// Ignores \p errors if the key is pinned. Other SSL errors still apply, because Qt may resend the
 /// request on a new connection that presents a different certificate.
 void HttpJob::handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors)
 {
-    const QSslCertificate peerCertificate = m_reply->sslConfiguration().peerCertificate();
+    const QByteArray key = m_reply->sslConfiguration().peerCertificate().publicKey().toDer();
     const QString server = m_reply->url().authority();
     const QByteArray trustedFingerprint = trusted.trustedFingerprint(server);
-    const QByteArray fingerprint = peerCertificate.digest(QCryptographicHash::Sha256);
-    if (!peerCertificate.isNull() && fingerprint == trustedFingerprint)
+    const QByteArray fingerprint = QCryptographicHash::hash(key, QCryptographicHash::Sha256);
+    if (!key.isEmpty() && fingerprint == trustedFingerprint)
         m_reply->ignoreSslErrors(errors);
     else
         m_untrustedCertificate = {server, fingerprint, !trustedFingerprint.isEmpty()};

@@ -53,6 +53,12 @@ NetworkTransport::NetworkTransport(TrustedCertificates trusted, RequestHook hook
 
 std::unique_ptr<TransportCall> NetworkTransport::send(const TransportRequest &request, Handler handler)
 {
+    if (request.url.scheme() == "https"_L1) {
+        // Qt keeps the authorities with which it first connected to a server, also after a failure.
+        const QSslCertificate authority = m_trusted.authority(request.url.authority());
+        if (std::exchange(m_authority, authority) != authority)
+            m_network.clearConnectionCache();
+    }
     const Result<QNetworkProxy> proxy = proxyForUrl(request.url);
     // An FTP proxy cannot carry HTTP, so Qt fails the request without opening a connection.
     m_network.setProxy(proxy ? *proxy : QNetworkProxy(QNetworkProxy::FtpCachingProxy));

@@ -5,6 +5,7 @@
 
 #include <QNetworkAccessManager>
 #include <QPointer>
+#include <QSslCertificate>
 #include <QTimer>
 
 #include <deque>
@@ -30,6 +31,7 @@ private:
     void deliverNext();
 
     TrustedCertificates m_trusted;
+    QSslCertificate m_authority; ///< of the previous request
     RequestHook m_hook;
     QNetworkAccessManager m_network;
     std::deque<QPointer<HttpJob>> m_finishedJobs;

@@ -16,6 +16,7 @@
 #include <QMessageBox>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QSslConfiguration>
 
 namespace daybook::tst_certificates {
 
@@ -32,6 +33,8 @@ private Q_SLOTS:
     }
     void sendsNothingUntilCertificateIsTrusted_data();
     void sendsNothingUntilCertificateIsTrusted();
+    void authorityOutlastsRenewalForOneServer();
+    void linkKeyOverridesAuthorities();
     void windowPromptsOncePerCertificate();
     void cliRequiresMatchingFingerprint();
 
@@ -51,6 +54,10 @@ private:
     static TransportReply sendRequest(const QUrl &url, const TrustedCertificates &trusted)
     {
         NetworkTransport transport(trusted);
+        return sendRequest(url, transport);
+    }
+    static TransportReply sendRequest(const QUrl &url, NetworkTransport &transport)
+    {
         std::optional<TransportReply> reply;
         const auto call = transport.send(
             {"POST", url, {{"Authorization", "Bearer secret"}, {"Content-Type", "text/plain"}}, "body"},
@@ -97,6 +104,50 @@ void TestCertificates::sendsNothingUntilCertificateIsTrusted()
     reply = sendRequest(otherServer.url(), trustedCertificates);
     QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->hasChanged);
     QVERIFY(otherServer.receivedRequests().isEmpty());
+}
+
+void TestCertificates::authorityOutlastsRenewalForOneServer()
+{
+    const server::SelfSignedCertificate authority(QStringLiteral("127.0.0.9"));
+    const server::SelfSignedCertificate first;
+    const server::SelfSignedCertificate renewed;
+    first.signWith(authority);
+    renewed.signWith(authority);
+    const TrustedCertificates trusted(m_folder.filePath(QStringLiteral("authority")));
+    NetworkTransport transport(
+        trusted); // Like that of the sync thread, it exists before the user's decision.
+    std::optional<server::EchoServer> server(options(first));
+    const QUrl url = server->url();
+    QVERIFY(sendRequest(url, transport).untrustedCertificate);
+    QVERIFY(trusted.trustAuthority(url.authority(),
+                                   QSslCertificate::fromPath(authority.certificatePath()).first()));
+    QCOMPARE(sendRequest(url, transport).completion, TransportReply::Completion::Complete);
+
+    server::HttpOptions renewedOptions = options(renewed);
+    const server::EchoServer otherServer(renewedOptions);
+    QVERIFY(sendRequest(otherServer.url(), trusted).untrustedCertificate);
+    renewedOptions.port = quint16(url.port());
+    server.emplace(renewedOptions);
+    QCOMPARE(sendRequest(url, trusted).completion, TransportReply::Completion::Complete);
+}
+
+void TestCertificates::linkKeyOverridesAuthorities()
+{
+    const server::SelfSignedCertificate certificate;
+    const server::EchoServer server(options(certificate));
+    const auto send = [&](const TrustedCertificates &trusted) {
+        NetworkTransport transport(trusted, [&certificate](QNetworkRequest &request) {
+            QSslConfiguration configuration = request.sslConfiguration();
+            configuration.addCaCertificates(certificate.certificatePath());
+            request.setSslConfiguration(configuration);
+        });
+        return sendRequest(server.url(), transport).completion;
+    };
+    QCOMPARE(send(TrustedCertificates::only(QByteArray(32, 'a'))), TransportReply::Completion::NotConnected);
+    QVERIFY(server.receivedRequests().isEmpty());
+    QCOMPARE(send(TrustedCertificates()), TransportReply::Completion::Complete);
+    QCOMPARE(send(TrustedCertificates::only(certificate.keyFingerprint())),
+             TransportReply::Completion::Complete);
 }
 
 void TestCertificates::windowPromptsOncePerCertificate()

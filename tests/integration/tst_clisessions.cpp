@@ -92,9 +92,9 @@ private Q_SLOTS:
         QVERIFY(server.start());
         const QString link = server.takeOutput().section(u'\n', 1, 1);
         const auto signUp = [&](const QString &username) {
-            return cli({u"sign-up"_s, u"--invitation"_s, link, u"--username"_s, username,
-                        u"--keep-session-in-file"_s},
-                       "another password\n");
+            return cli(
+                {u"sign-up"_s, u"--server"_s, link, u"--username"_s, username, u"--keep-session-in-file"_s},
+                "another password\n");
         };
         QCOMPARE(signUp(u"bob"_s).exitCode, 0);
         const ProcessResult again = signUp(u"cem"_s);
@@ -106,18 +106,18 @@ private Q_SLOTS:
         ServerProcess server(m_fixture->path(u"empty.sqlite"_s));
         QVERIFY(server.start());
         const QString link = server.takeOutput().section(u'\n', 1, 1);
-        const ProcessResult result = cli(
-            {u"sign-in"_s, u"--invitation"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
-            "another password\n");
+        const ProcessResult result =
+            cli({u"sign-in"_s, u"--server"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
+                "another password\n");
         QVERIFY2(result.exitCode == 0 && result.errorOutput.contains("new account"), result.description());
     }
 
     void resetWithOtherUsernameNamesAccount()
     {
         const QString link = m_fixture->server.passwordResetLink(u"ana"_s);
-        const ProcessResult result = cli(
-            {u"sign-in"_s, u"--invitation"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
-            "another password\n");
+        const ProcessResult result =
+            cli({u"sign-in"_s, u"--server"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
+                "another password\n");
         QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("password of ana"),
                  result.description());
     }
@@ -126,10 +126,9 @@ private Q_SLOTS:
     {
         m_fixture->addEntry(u"1"_s);
         const QString link = m_fixture->server.passwordResetLink(u"ana"_s);
-        QCOMPARE(
-            cli({u"sign-in"_s, u"--invitation"_s, link, u"--keep-session-in-file"_s}, "another password\n")
-                .exitCode,
-            0);
+        QCOMPARE(cli({u"sign-in"_s, u"--server"_s, link, u"--keep-session-in-file"_s}, "another password\n")
+                     .exitCode,
+                 0);
         QCOMPARE(cli({u"delete-account"_s}, "another password\nno\n").exitCode, 2);
         QCOMPARE(cli({u"delete-account"_s, u"--yes"_s}, "wrong\n").exitCode, 1);
         const ProcessResult deleted = cli({u"delete-account"_s, u"--json"_s}, "another password\nana\n");

@@ -304,9 +304,7 @@ private:
 
     bool signIn(const Installation &device, const QString &username) const
     {
-        const QByteArray fingerprint = QSslCertificate(fileContents(m_certificate.certificatePath()))
-                                           .digest(QCryptographicHash::Sha256)
-                                           .toHex();
+        const QByteArray fingerprint = m_certificate.keyFingerprint().toHex();
         return isSuccess(
             device.runCli({u"sign-in"_s, u"--server"_s, m_url.toString(), u"--username"_s, username,
                            u"--trust"_s, QString::fromLatin1(fingerprint), u"--keep-session-in-file"_s},

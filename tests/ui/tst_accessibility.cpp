@@ -5,6 +5,7 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
+#include "ui/account/addcomputerdialog.h"
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
@@ -382,13 +383,17 @@ private Q_SLOTS:
             dialog->open();
             dialog->setCredentials({Credential()}, {{.id = {}, .name = {}, .scope = AccessScope::AddOnly}});
         });
+        add("add computer", AddComputerDialog::staticMetaObject, [](WindowFixture &f) {
+            (new AddComputerDialog(
+                 {.server = QStringLiteral("https://localhost"), .key = QByteArray(32, 'k')}, &f.window))
+                ->open();
+        });
         add("add phone", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
-            (new AddPhoneDialog(QUrl(QStringLiteral("http://example.org")),
-                                testtrackers::listOf({testtrackers::simple("Weight")}).listed(), &f.window))
+            (new AddPhoneDialog(testtrackers::listOf({testtrackers::simple("Weight")}).listed(), &f.window))
                 ->open();
         });
         add("phone code", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
-            auto *dialog = new AddPhoneDialog(QUrl(QStringLiteral("http://localhost")), {}, &f.window);
+            auto *dialog = new AddPhoneDialog({}, &f.window);
             dialog->open();
             dialog->showPairing({{},
                                  QStringLiteral("7K2M-Q9XD-4TBH"),
@@ -483,7 +488,7 @@ private Q_SLOTS:
         add("user guide", UserGuideWindow::staticMetaObject,
             [](WindowFixture &f) { (new UserGuideWindow(&f.window))->show(); });
         add("certificate", QMessageBox::staticMetaObject,
-            [](WindowFixture &f) { openCertificatePrompt(&f.window, {}, [] {}); });
+            [](WindowFixture &f) { openCertificatePrompt(&f.window, {}, [] {}, {}); });
         add("restore", RestoreDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new RestoreDialog({Snapshot()}, &f.window);
             dialog->open();

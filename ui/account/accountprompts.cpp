@@ -1,8 +1,10 @@
 #include "ui/account/accountprompts.h"
 
+#include "sync/internal/widgets/savefiledialog.h"
 #include "ui/widgets/prompts.h"
 
 #include <QCoreApplication>
+#include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -21,22 +23,37 @@ struct AccountPrompts
 } // namespace
 
 void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate,
-                           const std::function<void()> &onTrusted)
+                           const std::function<void()> &onTrusted,
+                           const std::function<void(const QString &)> &onAuthorityChosen)
 {
     const QString fingerprint = QString::fromLatin1(certificate.fingerprint.toHex(':').toUpper());
     QString text = AccountPrompts::tr("The certificate of %1 is not trusted.");
     if (certificate.hasChanged)
-        text = AccountPrompts::tr("The certificate of %1 differs from the one you trusted.");
+        text = AccountPrompts::tr("The key of %1 differs from the one you trusted.");
     const QWidget *owner = parent->parentWidget() ? parent->parentWidget() : parent;
     auto *box =
         new QMessageBox(QMessageBox::Warning, owner->windowTitle(), text.arg(certificate.server), {}, parent);
     box->setInformativeText(
         AccountPrompts::tr(
-            "Someone may be impersonating the server, so no data was sent. Trust the certificate only if the "
-            "server administrator confirms this SHA-256 fingerprint:\n\n%1")
+            "Someone may be impersonating the server, so no data was sent. If you have a link from the "
+            "server, sign in with it. "
+            "If the server has an authority of its own, such as Caddy’s, trust its root certificate, because "
+            "the key changes with each renewal."
+            "\n\nTrust the key only if the server administrator confirms this SHA-256 fingerprint:\n%1")
             .arg(fingerprint));
-    QObject::connect(box->addButton(AccountPrompts::tr("Trust Certificate"), QMessageBox::AcceptRole),
+    QObject::connect(box->addButton(AccountPrompts::tr("Trust Key"), QMessageBox::AcceptRole),
                      &QPushButton::clicked, box, onTrusted);
+    const auto chooseAuthority = [parent, onAuthorityChosen] {
+        auto *dialog = new QFileDialog(
+            parent, AccountPrompts::tr("Choose the Root Certificate for This Server"),
+            defaultFileDialogFolder(), AccountPrompts::tr("Certificates (*.crt *.pem *.cer);;All files (*)"));
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setFileMode(QFileDialog::ExistingFile);
+        QObject::connect(dialog, &QFileDialog::fileSelected, dialog, onAuthorityChosen);
+        dialog->open();
+    };
+    QObject::connect(box->addButton(AccountPrompts::tr("Trust an Authority…"), QMessageBox::ActionRole),
+                     &QPushButton::clicked, box, chooseAuthority);
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
     openPrompt(box);
 }

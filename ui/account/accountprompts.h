@@ -10,9 +10,11 @@ namespace daybook {
 
 // These prompts can open while the user is typing, so their buttons have no mnemonics. See openPrompt().
 
-/// Asks whether to trust \p certificate, and calls \p onTrusted if the user agrees.
+/// Asks whether to trust \p certificate, and calls \p onTrusted if the user agrees. Calls \p
+/// onAuthorityChosen if the user chooses the file of a root certificate instead.
 void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate,
-                           const std::function<void()> &onTrusted);
+                           const std::function<void()> &onTrusted,
+                           const std::function<void(const QString &path)> &onAuthorityChosen);
 
 /// Describes the entries on this device that can be moved into the current account.
 struct LocalEntriesOffer

@@ -53,13 +53,14 @@ QPixmap qrCodePixmap(const QByteArray &, qreal) { return {}; }
 
 } // namespace
 
-AddPhoneDialog::AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWidget *parent)
+AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
     : QDialog(parent),
       m_trackers(std::move(trackers)),
       m_pages(new QStackedWidget),
       m_nameEdit(new QLineEdit(tr("Phone"))),
       m_allTrackersBox(new QCheckBox(tr("&All trackers, including future ones"))),
       m_trackerList(new QListWidget),
+      m_canReadBox(new QCheckBox(tr("Show &recent entries on the phone"))),
       m_qrCode(new QLabel),
       m_instructions(createWrappingLabel()),
       m_linkEdit(new QLineEdit),
@@ -71,16 +72,6 @@ AddPhoneDialog::AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWid
     m_pages->addWidget(createChoicePage());
     m_pages->addWidget(createCodePage());
     m_message->setObjectName(u"message"_s);
-    auto *addressWarning = new InlineMessage(this);
-    addressWarning->setObjectName(u"addressWarning"_s);
-    if (hasLoopbackHost(server))
-        addressWarning->showError(
-            tr("The server’s address works only on this computer. A phone needs an address "
-               "that it can reach, and HTTPS to start offline."));
-    else if (requiresPlainHttpConsent(server))
-        addressWarning->showError(
-            tr("The server does not use HTTPS, so the page cannot start offline, and entries "
-               "are sent unencrypted. Ask the server administrator for an HTTPS address."));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Close);
     m_submitButton = buttons->button(QDialogButtonBox::Ok);
     m_submitButton->setText(tr("&Show Code"));
@@ -89,7 +80,7 @@ AddPhoneDialog::AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWid
 
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_pages, 1);
-    layout->addWidget(addressWarning);
+
     layout->addWidget(m_message);
     layout->addWidget(buttons);
 
@@ -101,14 +92,15 @@ AddPhoneDialog::AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWid
     m_submitButton->setDefault(true);
     m_nameEdit->setFocus();
     m_nameEdit->selectAll();
-    resize(QSize(fontMetrics().averageCharWidth() * 105, fontMetrics().lineSpacing() * 24)
+    resize(QSize(fontMetrics().averageCharWidth() * 105, fontMetrics().lineSpacing() * 28)
                .boundedTo(screen()->availableSize() * 9 / 10));
 }
 
 QWidget *AddPhoneDialog::createChoicePage()
 {
     QLabel *introduction = createWrappingLabel();
-    introduction->setText(tr("A phone can add entries in its browser. It cannot read your other entries."));
+    introduction->setText(tr("A phone adds entries in its browser, also offline. It needs an HTTPS address "
+                             "of the server that it trusts."));
     m_nameEdit->setObjectName(u"nameEdit"_s);
     m_allTrackersBox->setObjectName(u"allTrackersCheckBox"_s);
     m_allTrackersBox->setChecked(true);
@@ -133,6 +125,13 @@ QWidget *AddPhoneDialog::createChoicePage()
     form->addRow(tr("&Name:"), m_nameEdit);
     form->addRow(m_allTrackersBox);
     form->addRow(m_trackerList);
+    m_canReadBox->setObjectName(u"canReadCheckBox"_s);
+    form->addRow(m_canReadBox);
+    QLabel *readHint = createWrappingLabel();
+    readHint->setText(tr("The phone can then read the last entry, today’s entries and the labels of these "
+                         "trackers, from all devices. It can never read notes."));
+    readHint->setForegroundRole(QPalette::PlaceholderText);
+    form->addRow(readHint);
     return page;
 }
 
@@ -160,8 +159,21 @@ QWidget *AddPhoneDialog::createCodePage()
     return page;
 }
 
-void AddPhoneDialog::showPairing(const Pairing &pairing)
+void AddPhoneDialog::showPairing(const Pairing &pairing, bool isKeyPinned)
 {
+    const QString nextStep = tr("Put a proxy such as Caddy in front of the server, and set public-url to its "
+                                "address. See “Phones” in the server guide.");
+    if (const QUrl page(pairing.pageAddress); hasLoopbackHost(page))
+        m_message->showError(tr("The server’s address works only on this computer. %1").arg(nextStep));
+    else if (requiresPlainHttpConsent(page))
+        m_message->showError(tr("The server does not use HTTPS, so the page cannot start offline, and "
+                                "entries are sent unencrypted. %1")
+                                 .arg(nextStep));
+    else if (isKeyPinned)
+        m_message->showError(tr("A phone does not trust the server’s own certificate, so its browser warns, "
+                                "and the page cannot start offline. %1")
+                                 .arg(nextStep));
+
     m_qrCode->setPixmap(qrCodePixmap(QUrl(pairing.link()).toEncoded(), devicePixelRatioF()));
     const int minutes = static_cast<int>(pairing.expiresIn.count() / 60);
     if (m_qrCode->pixmap().isNull())
@@ -201,10 +213,10 @@ void AddPhoneDialog::submit()
         if (m_trackerList->item(row)->checkState() == Qt::Checked)
             chosen += m_trackers.at(row);
     }
-    const QStringList grants = phoneGrants(chosen, m_allTrackersBox->isChecked());
+    const QStringList grants = phoneGrants(chosen, m_allTrackersBox->isChecked(), m_canReadBox->isChecked());
     if (m_nameEdit->text().trimmed().isEmpty())
         return showError(tr("Enter a name that identifies the phone."));
-    if (grants.isEmpty())
+    if (chosen.isEmpty() && !m_allTrackersBox->isChecked())
         return showError(tr("Choose at least one tracker."));
     m_message->clear();
     m_submitButton->setEnabled(false);

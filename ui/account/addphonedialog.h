@@ -27,10 +27,11 @@ class AddPhoneDialog final : public QDialog
     Q_OBJECT
 
 public:
-    AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWidget *parent = nullptr);
+    explicit AddPhoneDialog(QList<Tracker> trackers, QWidget *parent = nullptr);
 
-    /// Shows \p pairing until it expires.
-    void showPairing(const Pairing &pairing);
+    /// Shows \p pairing until it expires, and explains why a phone cannot use its address, if so. \p
+    /// isKeyPinned is true if this computer trusts that address only because of a pinned key.
+    void showPairing(const Pairing &pairing, bool isKeyPinned = false);
     /// Returns to the choice of trackers, and shows \p text.
     void showError(const QString &text);
 
@@ -47,6 +48,7 @@ private:
     QLineEdit *m_nameEdit;
     QCheckBox *m_allTrackersBox;
     QListWidget *m_trackerList;
+    QCheckBox *m_canReadBox;
     QLabel *m_qrCode;
     QLabel *m_instructions;
     QLineEdit *m_linkEdit;

@@ -55,12 +55,12 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     for (QLineEdit *field :
          {ui->serverEdit, ui->usernameEdit, ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit}) {
         connect(field, &QLineEdit::textEdited, ui->errorMessage, &InlineMessage::clear);
-        connect(field, &QLineEdit::textEdited, this, &SignInDialog::applyPastedLink);
+        watchForLinks(field);
     }
     connect(ui->serverEdit, &QLineEdit::textChanged, this, [this] {
-        // Another server must not receive the code.
-        if (!m_invitation.code.isEmpty() &&
-            serverOriginFromText(ui->serverEdit->text()) != m_invitation.server)
+        // Another server must not receive the code, and has another key.
+        if (serverOriginFromText(ui->serverEdit->text()) != m_invitation.server &&
+            !std::exchange(m_invitation, {}).code.isEmpty())
             ui->signUpCheckBox->setChecked(false);
     });
     connect(ui->signUpCheckBox, &QCheckBox::toggled, this, &SignInDialog::updateMode);
@@ -96,7 +96,7 @@ void SignInDialog::updateMode()
 {
     const bool signUp = ui->signUpCheckBox->isChecked();
     if (!signUp)
-        m_invitation = {};
+        m_invitation.code.clear();
     const bool isReset = m_invitation.isPasswordReset();
     if (!m_movedAccountId.isEmpty())
         setWindowTitle(tr("Change Server Address"));
@@ -122,21 +122,40 @@ void SignInDialog::updateMode()
     growToFit(*this);
 }
 
+/// Applies a pasted link at once. A typed link could still continue, so it applies when the user leaves \p
+/// field.
+void SignInDialog::watchForLinks(QLineEdit *field)
+{
+    const auto previousLength = std::make_shared<qsizetype>(field->text().size());
+    connect(field, &QLineEdit::textEdited, this, [this, previousLength](const QString &text) {
+        if (std::abs(text.size() - *previousLength) != 1)
+            applyPastedLink(text);
+    });
+    connect(field, &QLineEdit::textChanged, this,
+            [field, previousLength] { *previousLength = field->text().size(); });
+    connect(field, &QLineEdit::editingFinished, this, [this, field] { applyPastedLink(field->text()); });
+}
+
 void SignInDialog::applyPastedLink(const QString &text)
 {
     const std::optional<Invitation> pasted = Invitation::fromLink(text);
-    if (!pasted || !m_movedAccountId.isEmpty())
+    if (!pasted)
         return;
     for (QLineEdit *field : {ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit})
         field->setText({});
     ui->serverEdit->setText(pasted->server);
-    ui->usernameEdit->setText(pasted->username);
+    if (!pasted->username.isEmpty() || Invitation::fromLink(ui->usernameEdit->text()))
+        ui->usernameEdit->setText(pasted->username);
     ui->serverHintLabel->hide();
-    ui->signUpCheckBox->setChecked(true);
+    ui->signUpCheckBox->setChecked(!pasted->code.isEmpty());
     m_invitation = *pasted;
+    // The link decides, because only the same key moves an account without a confirmation.
+    if (!m_movedAccountId.isEmpty())
+        ui->localEntriesHintLabel->hide();
+    m_movedAccountId.clear();
     updateMode();
-    QLineEdit *nextEdit = pasted->isPasswordReset() ? ui->passwordEdit : ui->usernameEdit;
-    nextEdit->setFocus();
+    const bool needsUsername = ui->usernameEdit->text().isEmpty();
+    (needsUsername ? ui->usernameEdit : ui->passwordEdit)->setFocus();
 }
 
 void SignInDialog::updatePlainHttpWarning()
@@ -180,9 +199,11 @@ void SignInDialog::offerServerChange(const Account &account)
 {
     setBusy(false);
     const QString origin = m_submittedOrigin; // The user may have edited the form since.
-    auto *box = new QMessageBox(QMessageBox::Question, windowTitle(),
-                                tr("Has the server moved from %1 to %2?").arg(account.serverOrigin, origin),
-                                QMessageBox::Cancel, this);
+    QString question = tr("Has the server moved from %1 to %2?").arg(account.serverOrigin, origin);
+    if (!m_invitation.key.isEmpty())
+        question = tr("The link has another key than your server at %1. Has that server been replaced by %2?")
+                       .arg(account.serverOrigin, origin);
+    auto *box = new QMessageBox(QMessageBox::Question, windowTitle(), question, QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setInformativeText(tr("The server claims to have your account “%1”. Change the address only if you "
                                "trust this server, because it will receive the entries on this device.")
@@ -330,8 +351,9 @@ void SignInDialog::submit()
     const auto showFieldError = [this](QLineEdit *field, const QString &text) {
         showFormError(*this, *ui->errorMessage, text, field);
     };
+    applyPastedLink(ui->serverEdit->text());
     const QString origin = serverOriginFromText(ui->serverEdit->text());
-    if (origin.isEmpty() && m_movedAccountId.isEmpty() && ui->serverEdit->text().contains(u'#'))
+    if (origin.isEmpty() && ui->serverEdit->text().contains(u'#'))
         return showFieldError(ui->serverEdit,
                               tr("The link is incomplete. Copy all of it and paste it again."));
     if (origin.isEmpty())

@@ -19,7 +19,7 @@ class SignInDialog;
 }
 
 /// Asks for a server address, username and password to sign in, to create an account, or to change the
-/// address of an account. An invitation or a password reset link can be pasted into any field.
+/// address of an account. An Invitation can be pasted into any field.
 ///
 /// The dialog emits a request and stays open. The owner closes it on success, or calls showError().
 class SignInDialog final : public QDialog
@@ -44,11 +44,13 @@ public:
     void setLastAccount(const Account &account);
     /// Makes the dialog ask for the new address of \p account. Call this before the dialog is shown.
     void startServerChange(const Account &account);
-    /// Asks whether \p account has moved to the entered address, and requests the change if the user agrees.
+    /// Asks whether \p account has moved to the entered address or key, and requests the change if the user
+    /// agrees.
     void offerServerChange(const Account &account);
     /// Validates the form and emits one of the requests.
     void submit();
-    /// Returns the link that the user has pasted, which belongs to signUpRequested(). It may be empty.
+    /// Returns the link that the user has pasted, whose code and key belong to the last request. It may be
+    /// empty.
     Invitation invitation() const { return m_invitation; }
 
 Q_SIGNALS:
@@ -67,6 +69,7 @@ protected:
 
 private:
     void updateMode();
+    void watchForLinks(QLineEdit *field);
     void applyPastedLink(const QString &text);
     void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);

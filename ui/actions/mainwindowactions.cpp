@@ -181,6 +181,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       deleteAccount(
           createAction(window, "", Menus::tr("De&lete Account…"),
                        Menus::tr("Permanently delete this account and its entries from the server"))),
+      addComputer(createAction(window, "", Menus::tr("Add Comp&uter…"),
+                               Menus::tr("Show a link that signs in another computer"))),
       addPhone(createAction(window, "", Menus::tr("Add P&hone…"),
                             Menus::tr("Record entries in the browser of a phone"))),
       credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
@@ -283,6 +285,7 @@ void MainWindowActions::setObjectNames() const
     switchAccount->setObjectName(u"switchAccountAction"_s);
     changePassword->setObjectName(u"changePasswordAction"_s);
     deleteAccount->setObjectName(u"deleteAccountAction"_s);
+    addComputer->setObjectName(u"addComputerAction"_s);
     addPhone->setObjectName(u"addPhoneAction"_s);
     credentials->setObjectName(u"credentialsAction"_s);
     changeServer->setObjectName(u"changeServerAction"_s);
@@ -318,7 +321,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
     syncMenu = addMenu(Menus::tr("S&ync"), {{syncNow, workOffline}, {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
-                                                  {changePassword, addPhone, credentials},
+                                                  {addComputer, addPhone, credentials, changePassword},
                                                   {moveLocalEntries, changeServer, certificate},
                                                   {deleteAccount}});
     addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
@@ -343,11 +346,10 @@ void MainWindowActions::updateForState(const ViewState &viewState)
         viewMenu->addAction(syncInspector);
     syncDetails->setText(hasServer ? Menus::tr("Sync &Details") : Menus::tr("Entry &Details"));
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
-    for (QAction *action :
-         {signOut, switchAccount, changePassword, addPhone, credentials, changeServer, deleteAccount})
+    for (QAction *action : {signOut, switchAccount, changePassword, credentials, changeServer, deleteAccount})
         action->setVisible(hasServer);
-    for (QAction *action :
-         {signIn, signOut, switchAccount, changePassword, addPhone, credentials, changeServer, deleteAccount})
+    for (QAction *action : {signIn, signOut, switchAccount, changePassword, addComputer, addPhone,
+                            credentials, changeServer, deleteAccount})
         action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.service.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.hasLocalRecords);

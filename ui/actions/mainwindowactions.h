@@ -79,6 +79,7 @@ struct MainWindowActions
     QAction *switchAccount;
     QAction *changePassword;
     QAction *deleteAccount;
+    QAction *addComputer;
     QAction *addPhone;
     QAction *credentials;
     QAction *changeServer;

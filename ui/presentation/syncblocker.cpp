@@ -26,6 +26,12 @@ SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fall
     if (code == clientcode::certificateUntrusted || code == clientcode::certificateChanged)
         description.advice = QCoreApplication::translate(
             "ProblemText", "To resume syncing, review the server certificate in the Account menu.");
+    if (code == clientcode::notReachable)
+        description.advice +=
+            u' ' +
+            QCoreApplication::translate(
+                "ProblemText",
+                "If the server has a new address, paste its link into Account > Change Server Address.");
     if (code == clientcode::unexpectedReply && !viewState.service.lastErrorDetail.isEmpty())
         description.advice += QStringLiteral(" (%1)").arg(viewState.service.lastErrorDetail);
     return {

@@ -48,6 +48,10 @@ FormError toFormError(const AccountError &error)
 {
     if (error.code == workingOfflineCode)
         return {AccountErrorText::tr("You are working offline. Turn off Sync > Work Offline and try again.")};
+    if (error.code == keyMismatchCode)
+        return {AccountErrorText::tr(
+            "The server at this address does not have the key in the link, so your password was not sent. "
+            "Get a new link from the server or from a signed-in computer.")};
     switch (error.reason) {
     case AccountError::Reason::InvalidField: return {invalidFieldText(error), toFormField(error.field)};
     case AccountError::Reason::RateLimited:
@@ -63,8 +67,8 @@ FormError toFormError(const AccountError &error)
                                      "administrator to enable it. The entries on this device are kept.")};
     case AccountError::Reason::NoConnection:
         if (error.code == clientcode::notReachable)
-            return {AccountErrorText::tr("The server cannot be reached. Check the address and your "
-                                         "connection, then try again.")};
+            return {AccountErrorText::tr("The server cannot be reached. Check that it is running, and check "
+                                         "the address and your connection. Then try again.")};
         break;
     case AccountError::Reason::WrongPassword:
     case AccountError::Reason::NoKeychain:

@@ -5,6 +5,7 @@
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
 #include "models/store/entrystore.h"
+#include "ui/account/addcomputerdialog.h"
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
@@ -14,6 +15,7 @@
 #include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/resultmessage.h"
+#include "ui/widgets/prompts.h"
 
 #include <DaybookSync/DatabaseInternals>
 
@@ -38,7 +40,14 @@ CredentialController::CredentialController(const Clock &clock, Database &databas
       m_window(window),
       m_accounts(accounts)
 {
-    connect(actions.addPhone, &QAction::triggered, this, &CredentialController::openAddPhoneDialog);
+    connect(actions.addComputer, &QAction::triggered, this, [this, &actions] {
+        if (checkAccount(*actions.signIn))
+            openAddComputerDialog();
+    });
+    connect(actions.addPhone, &QAction::triggered, this, [this, &actions] {
+        if (checkAccount(*actions.signIn))
+            openAddPhoneDialog();
+    });
     connect(actions.changePassword, &QAction::triggered, this, &CredentialController::openPasswordDialog);
     connect(actions.credentials, &QAction::triggered, this, &CredentialController::openCredentialsDialog);
     connect(actions.deleteAccount, &QAction::triggered, this, [this] {
@@ -292,9 +301,36 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    const QString command = exampleTokenCommand(m_database.internals().account().serverOrigin,
-                                                token.credential.scope, token.secret, CommandLayout::Wrapped);
+    const QString command =
+        exampleTokenCommand(currentLink(), token.credential.scope, token.secret, CommandLayout::Wrapped);
     auto *dialog = new TokenSecretDialog(token, command, dialogParent());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
+    dialog->open();
+}
+
+Invitation CredentialController::currentLink() const
+{
+    return computerLink(m_database.internals().accounts(), m_database.internals().account());
+}
+
+/// Returns true if there is an account. Otherwise, explains how to get one, and offers \p signIn.
+bool CredentialController::checkAccount(QAction &signIn)
+{
+    if (!m_database.internals().account().isLocalOnly())
+        return true;
+    openConfirmation(
+        &m_window, tr("Other computers and phones need an account on a Daybook server."),
+        tr("To start your own server, run “daybook-server serve --home” on a Linux computer in your network. "
+           "Then sign in with the link that it prints. A phone also needs an HTTPS address that it trusts; "
+           "see the server guide."),
+        tr("&Sign In…"), [&signIn] { signIn.trigger(); });
+    return false;
+}
+
+void CredentialController::openAddComputerDialog()
+{
+    auto *dialog = new AddComputerDialog(currentLink(), &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->open();
@@ -305,8 +341,7 @@ void CredentialController::openAddPhoneDialog()
     const Result<TrackerList> trackers = m_store.trackers();
     if (!trackers)
         return m_message.showWarning(toFormError(trackers.error()).text);
-    m_addPhoneDialog = new AddPhoneDialog(QUrl(m_database.internals().account().serverOrigin),
-                                          trackers->ordered(), &m_window);
+    m_addPhoneDialog = new AddPhoneDialog(trackers->ordered(), &m_window);
     m_addPhoneDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_addPhoneDialog, &AddPhoneDialog::pairingRequested, this, &CredentialController::createPairing);
     m_addPhoneDialog->open();
@@ -316,7 +351,8 @@ void CredentialController::createPairing(const QString &name, const QStringList 
 {
     const auto onSuccess = [this, dialog = m_addPhoneDialog](const Pairing &pairing) {
         if (dialog)
-            dialog->showPairing(pairing);
+            dialog->showPairing(pairing,
+                                !m_database.internals().accounts().trustedKey(pairing.pageAddress).isEmpty());
         waitForPhone(dialog, pairing.credentialId, m_clock.now() + pairing.expiresIn);
     };
     const auto onError = [dialog = m_addPhoneDialog](const AccountError &error) {

@@ -1,11 +1,14 @@
 #pragma once
 
 #include <DaybookSync/AccountManagement>
+#include <DaybookSync/Invitation>
 
 #include <QObject>
 #include <QPointer>
 
 #include <functional>
+
+class QAction;
 
 namespace daybook {
 
@@ -21,8 +24,8 @@ class NewTokenDialog;
 class ResultMessage;
 struct MainWindowActions;
 
-/// Carries out Change Password, Delete Account, Add Phone, and Devices and API Tokens by connecting their
-/// dialogs to AccountManagement.
+/// Carries out Change Password, Delete Account, Add Computer, Add Phone, and Devices and API Tokens by
+/// connecting their dialogs to AccountManagement.
 ///
 /// Closing a dialog does not abort its request, because the server may already have executed it. The
 /// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
@@ -58,6 +61,9 @@ private:
     void openNewTokenDialog();
     void createToken(const QString &name, AccessScope scope);
     void showToken(const NewApiToken &token);
+    Invitation currentLink() const;
+    bool checkAccount(QAction &signIn);
+    void openAddComputerDialog();
     void openAddPhoneDialog();
     void createPairing(const QString &name, const QStringList &grants);
     void waitForPhone(const QPointer<AddPhoneDialog> &dialog, const QString &id, Instant expiresAt);

@@ -96,21 +96,23 @@ void SignInController::createDialog(const Account &account, bool hasLocalEntries
     m_dialog.reset(dialog);
     connect(dialog, &SignInDialog::signInRequested, this,
             [this](const QString &server, const QString &username, const QString &password, bool allowsFile) {
-                watch(m_database.internals().accounts().signIn({server, username, password, allowsFile}));
+                watch(m_database.internals().accounts().signIn(
+                    {server, username, password, allowsFile, m_dialog->invitation().key}));
             });
     connect(dialog, &SignInDialog::signUpRequested, this,
             [this](const QString &server, const QString &username, const QString &password,
                    const QString &displayName, bool allowsFile) {
                 const Invitation invitation = m_dialog->invitation();
-                watch(m_database.internals().accounts().signUp({server, username, password, allowsFile},
-                                                               displayName, invitation.code),
+                watch(m_database.internals().accounts().signUp(
+                          {server, username, password, allowsFile, m_dialog->invitation().key}, displayName,
+                          invitation.code),
                       !invitation.isPasswordReset());
             });
     connect(dialog, &SignInDialog::serverChangeRequested, this,
             [this](const QString &accountId, const QString &server, const QString &username,
                    const QString &password, bool allowsFile) {
-                watch(m_database.internals().accounts().changeServer({server, username, password, allowsFile},
-                                                                     accountId));
+                watch(m_database.internals().accounts().changeServer(
+                    {server, username, password, allowsFile, m_dialog->invitation().key}, accountId));
             });
     connect(dialog, &SignInDialog::removeDataRequested, &m_accounts, &AccountController::removeData);
     connect(dialog, &QDialog::rejected, this, [this] {
@@ -163,12 +165,21 @@ void SignInController::finish(const SignInResult &result, bool isSignUp)
 void SignInController::askAboutCertificate(const ServerCertificate &certificate)
 {
     QWidget *dialogParent = m_dialog ? m_dialog.get() : &m_window;
-    openCertificatePrompt(dialogParent, certificate, [this, certificate] {
-        if (const auto trusted = m_database.internals().accounts().trustCertificate(certificate); !trusted)
+    const auto retry = [this](const Result<void> &trusted) {
+        if (!trusted && m_dialog)
+            m_dialog->showError(toFormError(trusted.error()).text);
+        else if (!trusted)
             m_message.showError(trusted.error());
-        if (m_dialog)
+        else if (m_dialog)
             m_dialog->submit();
-    });
+    };
+    AccountManager &accounts = m_database.internals().accounts();
+    openCertificatePrompt(
+        dialogParent, certificate,
+        [&accounts, certificate, retry] { retry(accounts.trustCertificate(certificate)); },
+        [&accounts, certificate, retry](const QString &path) {
+            retry(accounts.trustAuthority(certificate.server, path));
+        });
 }
 
 } // namespace daybook

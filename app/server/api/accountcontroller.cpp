@@ -3,6 +3,7 @@
 #include "app/server/common/response.h"
 #include "app/server/records/recordoperation.h"
 #include "sync/internal/logging.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/testhooks/failpoint.h"
 
@@ -193,14 +194,17 @@ void AccountController::createApiToken(const ServerRequest &request, ResponseCal
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }
 
-void AccountController::createPairing(const ServerRequest &request, ResponseCallback respond)
+void AccountController::createPairing(const QString &publicUrl, const ServerRequest &request,
+                                      ResponseCallback respond)
 {
-    const auto create = [this, decoded = decodeJsonBody(request, decodePairingRequest)](
+    const auto create = [this, publicUrl, decoded = decodeJsonBody(request, decodePairingRequest)](
                             Transaction &transaction, const Actor &actor) {
         if (!decoded)
             return problemResponse(decoded.error());
-        return jsonResponse(
-            201, encodePairing(m_authenticator.sessions(transaction).createPairing(actor, *decoded)));
+        Pairing pairing = m_authenticator.sessions(transaction).createPairing(actor, *decoded);
+        if (!publicUrl.isEmpty())
+            pairing.pageAddress = publicUrl + QLatin1StringView(path::webApp) + u'/';
+        return jsonResponse(201, encodePairing(pairing));
     };
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }

@@ -28,7 +28,8 @@ public:
     void revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
                           ResponseCallback respond);
     void createApiToken(const ServerRequest &request, ResponseCallback respond);
-    void createPairing(const ServerRequest &request, ResponseCallback respond);
+    /// \p publicUrl is ServiceOptions::publicUrl.
+    void createPairing(const QString &publicUrl, const ServerRequest &request, ResponseCallback respond);
     void pairPhone(const ServerRequest &request, ResponseCallback respond);
     /// Stops the password worker. Queued and later password checks fail with 503.
     void stop() { m_passwordWorker.stop(); }

@@ -26,10 +26,18 @@ constexpr const char *phoneKeyPrefix = "phone#";
 
 /// Returns the ID of the record that a phone calls \p phoneId. The function is one-way, so a phone can
 /// address only its own records. This needs no state that a rollback or a new pairing could lose.
-RecordId recordIdForPhone(const Actor &actor, const RecordId &phoneId)
+///
+/// An entry that the phone has moved from a lost account keeps its ID, as it does when a computer moves it.
+RecordId recordIdForPhone(const Actor &actor, const QUuid &originAccount, const RecordId &phoneId)
 {
-    return RecordId(QUuid::createUuidV5(QUuid(actor.account.accountId),
-                                        QByteArray(phoneKeyPrefix + phoneId.toString().toLatin1())));
+    return RecordId(
+        QUuid::createUuidV5(originAccount.isNull() ? QUuid(actor.account.accountId) : originAccount,
+                            QByteArray(phoneKeyPrefix + phoneId.toString().toLatin1())));
+}
+
+QUuid originAccountIn(const ServerRequest &request)
+{
+    return QUuid::fromString(QLatin1StringView(request.headerValues(header::originAccount).value(0)));
 }
 
 QByteArray contentHash(const Fields &fields)
@@ -56,15 +64,25 @@ RecordOperation draftOperation(const Actor &actor, const QByteArray &key, const 
         break;
     case RecordDraft::Origin::Phone:
         operation.id = phoneKeyPrefix + key;
-        operation.request.id = recordIdForPhone(actor, draft.id);
+        operation.request.id = recordIdForPhone(actor, draft.originAccount, draft.id);
         break;
     }
     return operation;
 }
 
-/// Returns the reason why a phone cannot delete \p record, if any. The problem does not reveal the record.
-std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &record,
-                                          const QByteArray &expectedHash)
+/// Returns the hashes of the contents that the phone has written, as far as \p request lists them.
+QByteArrayList knownHashesIn(const ServerRequest &request)
+{
+    QByteArrayList hashes;
+    for (const QByteArray &digits : request.headerValues(header::contentHash).join(',').split(','))
+        hashes += QByteArray::fromHex(digits);
+    return hashes;
+}
+
+/// Returns the reason why a phone cannot edit or delete \p record, if any. The problem does not reveal the
+/// record.
+std::optional<Problem> checkPhoneChange(const std::optional<StoredRecord> &record,
+                                        const QByteArrayList &knownHashes)
 {
     if (!record)
         return Problem{ProblemCode::EntryNotFound, u"The entry does not exist."_s};
@@ -72,9 +90,9 @@ std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &rec
         return Problem{ProblemCode::EntryDeleted, u"The entry has been deleted."_s};
     // After a rollback, another device may have uploaded the same content.
     if (record->lastOperationId.startsWith(phoneKeyPrefix) ||
-        contentHash(record->resource.fields) == expectedHash)
+        knownHashes.contains(contentHash(record->resource.fields)))
         return std::nullopt;
-    return Problem{ProblemCode::VersionConflict, u"Another device has changed the entry. Delete it there."_s};
+    return Problem{ProblemCode::VersionConflict, u"Another device has changed the entry. Change it there."_s};
 }
 
 } // namespace
@@ -203,18 +221,24 @@ void RecordController::handleBatch(const ServerRequest &request, ResponseCallbac
 }
 
 void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, const ServerRequest &request,
-                                   ResponseCallback respond)
+                                   ResponseCallback respond, const RecordId &editedPhoneId)
 {
     if (!decode)
         return respond(unknownPathResponse());
     const auto unsupported = checkJsonContent(request);
-    const Decoded<RecordDraft> decoded = unsupported ? *unsupported : decode(request.body);
-    const auto execute = [this, decoded](Transaction &transaction, const Actor &actor,
-                                         const QByteArray &key) {
+    Decoded<RecordDraft> decoded = unsupported ? *unsupported : decode(request.body);
+    if (decoded)
+        decoded->originAccount = originAccountIn(request);
+    const bool isEdit = !editedPhoneId.isNull();
+    if (isEdit && decoded && decoded->id != editedPhoneId)
+        decoded = validationFailed({{u"/id"_s, u"must be the ID in the path"_s}});
+    const auto execute = [this, decoded, isEdit, knownHashes = knownHashesIn(request)](
+                             Transaction &transaction, const Actor &actor, const QByteArray &key) {
         if (!decoded)
             return problemResponse(decoded.error());
         const RecordDraft &draft = *decoded;
-        ServerResponse response = executeDraft(transaction, actor, key, draft);
+        ServerResponse response = isEdit ? executePhoneEdit(transaction, actor, key, draft, knownHashes)
+                                         : executeDraft(transaction, actor, key, draft);
         const auto record = decodeRecord(draft.collection, response.body);
         if (record && draft.origin == RecordDraft::Origin::Phone)
             response.headers.emplaceBack(header::contentHash, contentHash(record->fields).toHex());
@@ -222,17 +246,19 @@ void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, 
             response.body = draft.encodeResponse(*record);
         return response;
     };
-    submitKeyedWrite(OperationType::Create, rule, request, execute, std::move(respond));
+    submitKeyedWrite(isEdit ? OperationType::Update : OperationType::Create, rule, request, execute,
+                     std::move(respond));
 }
 
-void RecordController::handleDefinitions(const DefinitionLister &list, const ServerRequest &request,
-                                         ResponseCallback respond)
+void RecordController::handlePhoneRead(const PhoneReader &read, const ServerRequest &request,
+                                       ResponseCallback respond)
 {
-    if (!list)
+    if (!read)
         return respond(unknownPathResponse());
-    const auto handler = [this, list](Transaction &transaction, const Actor &actor) {
+    const QUrlQuery query(QUrl::fromEncoded(request.target));
+    const auto handler = [this, read, query](Transaction &transaction, const Actor &actor) {
         const RecordRepository records(transaction, m_schema, actor.id);
-        const Decoded<QByteArray> body = list(draftContext(records, actor));
+        const Decoded<QByteArray> body = read(draftContext(records, actor), query);
         return body ? jsonResponse(200, *body) : problemResponse(body.error());
     };
     m_executor.read(
@@ -242,10 +268,11 @@ void RecordController::handleDefinitions(const DefinitionLister &list, const Ser
 void RecordController::handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request,
                                            ResponseCallback respond)
 {
-    const QByteArray expectedHash = QByteArray::fromHex(request.headerValues(header::contentHash).value(0));
-    const auto execute = [this, phoneId, expectedHash](Transaction &transaction, const Actor &actor,
-                                                       const QByteArray &key) {
-        const RecordId id = recordIdForPhone(actor, phoneId);
+
+    const auto execute = [this, phoneId, originAccount = originAccountIn(request),
+                          knownHashes = knownHashesIn(request)](Transaction &transaction, const Actor &actor,
+                                                                const QByteArray &key) {
+        const RecordId id = recordIdForPhone(actor, originAccount, phoneId);
         RecordRepository records(transaction, m_schema, actor.id);
         records.lock();
         const std::optional<StoredRecord> record = records.find(id);
@@ -257,7 +284,7 @@ void RecordController::handlePhoneDeletion(const RecordId &phoneId, const Server
             operation.collection = record->collection;
             operation.expectedVersion = record->resource.version;
         }
-        return gate(transaction, actor).execute(operation, checkPhoneDeletion(record, expectedHash)).response;
+        return gate(transaction, actor).execute(operation, checkPhoneChange(record, knownHashes)).response;
     };
     submitKeyedWrite(OperationType::Delete, phoneAccess, request, execute, std::move(respond));
 }
@@ -295,6 +322,7 @@ DraftContext RecordController::draftContext(const RecordRepository &records, con
     return {.now = m_clock.now(),
             .timeZone = actor.timeZone,
             .records = [&records](const QString &name) { return records.all(name); },
+            .latest = std::bind_front(&RecordRepository::latest, &records),
             .record = find,
             .accountId = actor.account.accountId,
             .sender = actor.sessionName,
@@ -330,6 +358,28 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
             writeCompanion(transaction, actor, operation, companion);
     }
     return result.response;
+}
+
+ServerResponse RecordController::executePhoneEdit(Transaction &transaction, const Actor &actor,
+                                                  const QByteArray &key, const RecordDraft &draft,
+                                                  QByteArrayList knownHashes) const
+{
+    RecordOperation operation = draftOperation(actor, key, draft);
+    operation.request.type = OperationType::Update;
+    RecordRepository records(transaction, m_schema, actor.id);
+    records.lock();
+    const Decoded<CompletedDraft> completed = draft.complete(draftContext(records, actor));
+    if (!completed)
+        return gate(transaction, actor).execute(operation, completed.error()).response;
+    operation.request.fields = completed->fields;
+    knownHashes += contentHash(completed->fields); // The first response may have been lost.
+    const std::optional<StoredRecord> record = records.find(operation.request.id);
+    if (const auto problem = checkPhoneChange(record, knownHashes))
+        return gate(transaction, actor).execute(operation, problem).response;
+    operation.expectedVersion = record->resource.version;
+    return gate(transaction, actor)
+        .execute(operation, checkRecordRequest(draft.collection, operation.request))
+        .response;
 }
 
 void RecordController::writeCompanion(Transaction &transaction, const Actor &actor,

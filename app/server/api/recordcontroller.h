@@ -25,11 +25,11 @@ public:
     void handleOperation(OperationType type, const Route &route, const ServerRequest &request,
                          ResponseCallback respond);
     void handleBatch(const ServerRequest &request, ResponseCallback respond);
-    /// Creates a record from the draft that \p decode returns for the body of \p request.
+    /// Creates a record from the draft that \p decode returns for the body of \p request. If \p editedPhoneId
+    /// is set, replaces the record with that RecordDraft::id instead, unless another device has changed it.
     void handleDraft(const DraftDecoder &decode, AccessRule rule, const ServerRequest &request,
-                     ResponseCallback respond);
-    void handleDefinitions(const DefinitionLister &list, const ServerRequest &request,
-                           ResponseCallback respond);
+                     ResponseCallback respond, const RecordId &editedPhoneId = {});
+    void handlePhoneRead(const PhoneReader &read, const ServerRequest &request, ResponseCallback respond);
     /// Deletes the record with the RecordDraft::id \p phoneId, unless another device has changed it.
     void handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request, ResponseCallback respond);
     void handleRead(const Route &route, const ServerRequest &request, ResponseCallback respond);
@@ -46,6 +46,8 @@ private:
                                 ResponseCallback respond);
     ServerResponse executeDraft(Transaction &transaction, const Actor &actor, const QByteArray &key,
                                 const RecordDraft &draft) const;
+    ServerResponse executePhoneEdit(Transaction &transaction, const Actor &actor, const QByteArray &key,
+                                    const RecordDraft &draft, QByteArrayList knownHashes) const;
     void writeCompanion(Transaction &transaction, const Actor &actor, const RecordOperation &cause,
                         const Record &companion) const;
     DraftContext draftContext(const RecordRepository &records, const Actor &actor) const;

@@ -44,6 +44,8 @@ constexpr std::array routeTable = {
     RouteDefinition{"POST", path::phoneSession, NoParameter, Endpoint::PairPhone},
     RouteDefinition{"GET", path::phoneDefinitions, NoParameter, Endpoint::ReadPhoneDefinitions},
     RouteDefinition{"POST", path::phoneEntries, NoParameter, Endpoint::AddPhoneEntry},
+    RouteDefinition{"GET", path::phoneOverview, NoParameter, Endpoint::ReadPhoneOverview},
+    RouteDefinition{"PUT", path::phoneEntries, RecordParameter, Endpoint::EditPhoneEntry},
     RouteDefinition{"DELETE", path::phoneEntries, RecordParameter, Endpoint::DeletePhoneEntry},
     RouteDefinition{"GET", path::startPage, NoParameter, Endpoint::ReadStartPage},
     RouteDefinition{"GET", path::webApp, NoParameter, Endpoint::RedirectToWebApp},

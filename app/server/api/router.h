@@ -26,6 +26,8 @@ enum class Endpoint {
     CreatePairing,
     PairPhone,
     ReadPhoneDefinitions,
+    ReadPhoneOverview,
+    EditPhoneEntry,
     AddPhoneEntry,
     DeletePhoneEntry,
     ReadStartPage,

@@ -188,11 +188,17 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
         return d->recordController.handleDraft(d->options.decodeReading,
                                                {AccountHeader::Optional, AccessScope::AddOnly}, request,
                                                std::move(respond));
-    case Endpoint::CreatePairing: return d->accountController.createPairing(request, std::move(respond));
+    case Endpoint::CreatePairing:
+        return d->accountController.createPairing(d->options.publicUrl, request, std::move(respond));
     case Endpoint::PairPhone: return d->accountController.pairPhone(request, std::move(respond));
     case Endpoint::ReadPhoneDefinitions:
-        return d->recordController.handleDefinitions(d->options.listPhoneDefinitions, request,
-                                                     std::move(respond));
+        return d->recordController.handlePhoneRead(d->options.listPhoneDefinitions, request,
+                                                   std::move(respond));
+    case Endpoint::ReadPhoneOverview:
+        return d->recordController.handlePhoneRead(d->options.readPhoneOverview, request, std::move(respond));
+    case Endpoint::EditPhoneEntry:
+        return d->recordController.handleDraft(d->options.decodePhoneEntry, phoneAccess, request,
+                                               std::move(respond), matched.recordId);
     case Endpoint::AddPhoneEntry:
         return d->recordController.handleDraft(d->options.decodePhoneEntry, phoneAccess, request,
                                                std::move(respond));

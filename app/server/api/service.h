@@ -27,13 +27,15 @@ struct ServiceOptions
     /// The collections whose records are validated, and that the change feed has by default. The service also
     /// stores collections that are not listed here.
     Schema schema;
-    DraftDecoder decodeEntry;              ///< serves `POST /v1/entries`, if set
-    DraftDecoder decodeReading;            ///< serves `POST /v1/readings`, if set
-    DraftDecoder decodePhoneEntry;         ///< serves `POST /v1/phone/entries`, if set
-    DefinitionLister listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set
+    DraftDecoder decodeEntry;         ///< serves `POST /v1/entries`, if set
+    DraftDecoder decodeReading;       ///< serves `POST /v1/readings`, if set
+    DraftDecoder decodePhoneEntry;    ///< serves `POST` and `PUT` at `/v1/phone/entries`, if set
+    PhoneReader listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set
+    PhoneReader readPhoneOverview;    ///< serves `GET /v1/phone/overview`, if set
     /// The responses to `GET /phone/{file}` by file name. The empty name is the start page.
     QMap<QString, ServerResponse> webApp;
     std::optional<ServerResponse> startPage; ///< the response to `GET /`
+    QString publicUrl; ///< the address at which browsers reach the server; empty if it is unknown
     bool registrationOpen = false;
     int signUpsPerHour = 10;      ///< per client address, not counting invitations; 0 for no limit
     bool hasPublicMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`

@@ -4,6 +4,8 @@
 
 #include <DaybookSync/Record>
 
+#include <QUrlQuery>
+
 #include <functional>
 
 namespace daybook::server {
@@ -15,6 +17,10 @@ struct DraftContext
     QString timeZone; ///< the IANA ID that was stored with the API token; may be empty or unknown
     /// Returns the account's records in a collection, or nothing if it is too large for one request.
     std::function<std::optional<QList<Record>>(const QString &collection)> records;
+    /// See RecordRepository::latest().
+    std::function<QList<Record>(const QString &collection, const QString &series, qint64 maxSortKey,
+                                int limit)>
+        latest;
     /// Returns the record with an ID, unless it is missing or deleted.
     std::function<std::optional<Record>(const RecordId &)> record;
     QString accountId;
@@ -43,7 +49,8 @@ struct RecordDraft
     };
 
     Origin origin = Origin::Device;
-    RecordId id = {}; ///< from the request; null for a sensor
+    RecordId id = {};         ///< from the request; null for a sensor
+    QUuid originAccount = {}; ///< the account in which a phone first saved the entry; null for this account
     Collection collection;
     /// The content of the request. The fingerprint covers only this content, so that a retry is recognized
     /// although it would get another ID and time.
@@ -54,10 +61,10 @@ struct RecordDraft
     std::function<QByteArray(const RecordResource &)> encodeResponse;
 };
 
-/// Decodes the body of `POST /v1/entries`, `POST /v1/readings` or `POST /v1/phone/entries`.
+/// Decodes the body of a request to `/v1/entries`, `/v1/readings` or `/v1/phone/entries`.
 using DraftDecoder = std::function<Decoded<RecordDraft>(const QByteArray &body)>;
 
-/// Returns the JSON body for `GET /v1/phone/definitions`, or a 422 problem. Runs on a database thread.
-using DefinitionLister = std::function<Decoded<QByteArray>(const DraftContext &)>;
+/// Returns the JSON body for a `GET` request of a phone, or a problem. Runs on a database thread.
+using PhoneReader = std::function<Decoded<QByteArray>(const DraftContext &, const QUrlQuery &)>;
 
 } // namespace daybook::server

@@ -22,6 +22,19 @@ qint64 storedBytesOf(bool isDeleted, const QByteArray &fields)
     return isDeleted ? 0 : recordOverheadBytes + fields.size();
 }
 
+/// Returns the series and the sort key of \p record; see RecordRepository::latest().
+std::pair<QString, qint64> seriesPosition(const StoredRecord &record)
+{
+    const Fields &fields = record.resource.fields;
+    for (const QStringList &index : record.collection.indexes) {
+        const DerivedField *sortKey =
+            index.size() == 2 ? record.collection.derivedField(index.last()) : nullptr;
+        if (sortKey && !record.deleted)
+            return {fields.get<QString>(index.first()), sortKey->compute(fields)};
+    }
+    return {};
+}
+
 } // namespace
 
 RecordRepository::~RecordRepository()
@@ -105,6 +118,21 @@ std::optional<QList<Record>> RecordRepository::all(const QString &collection) co
     return records;
 }
 
+QList<Record> RecordRepository::latest(const QString &collection, const QString &series, qint64 maxSortKey,
+                                       int limit) const
+{
+    Rows rows = m_transaction.execute(
+        "SELECT fields, collection, record_id, version, deleted, created_at, updated_at,"
+        " last_operation_id, change_number FROM records"
+        " WHERE actor_id = ? AND collection = ? AND series = ? AND sort_key <= ?"
+        " ORDER BY sort_key DESC LIMIT ?",
+        {m_actorId, collection, series, maxSortKey, limit});
+    QList<Record> records;
+    while (rows.next())
+        records += recordFromRow(rows).toRecord();
+    return records;
+}
+
 ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped,
                                               const QStringList &collections, int limit) const
 {
@@ -159,11 +187,12 @@ void RecordRepository::write(StoredRecord &record)
     const QByteArray fields = encodeFields(resource.fields);
     const qint64 bytes = storedBytesOf(record.deleted, fields);
     m_addedBytes += bytes - std::exchange(record.storedBytes, bytes);
+    const auto [series, sortKey] = seriesPosition(record);
     m_postponedRows.insert(m_postponedRows.end(),
                            {m_actorId, packRecordId(resource.id), record.collection.name, resource.version,
                             record.deleted, toEpochMilliseconds(resource.createdAt),
                             toEpochMilliseconds(resource.updatedAt), changeNumber,
-                            packKey(record.lastOperationId), SqlValue::fromUtf8(fields)});
+                            packKey(record.lastOperationId), SqlValue::fromUtf8(fields), series, sortKey});
     if (!m_prefetched.contains(resource.id))
         writePostponedRows();
     Outbox(m_transaction).add(m_actorId, m_subscribers, record);
@@ -173,13 +202,15 @@ void RecordRepository::write(StoredRecord &record)
 void RecordRepository::writePostponedRows()
 {
     m_transaction.executeForRows(
-        {.prefix = "INSERT INTO records (actor_id, record_id, collection, version, deleted,"
-                   " created_at, updated_at, change_number, last_operation_id, fields) VALUES ",
-         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        {.prefix =
+             "INSERT INTO records (actor_id, record_id, collection, version, deleted,"
+             " created_at, updated_at, change_number, last_operation_id, fields, series, sort_key) VALUES ",
+         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
          .suffix = " ON CONFLICT (actor_id, record_id) DO UPDATE SET version = excluded.version,"
                    " deleted = excluded.deleted, updated_at = excluded.updated_at,"
                    " change_number = excluded.change_number,"
-                   " last_operation_id = excluded.last_operation_id, fields = excluded.fields"},
+                   " last_operation_id = excluded.last_operation_id, fields = excluded.fields,"
+                   " series = excluded.series, sort_key = excluded.sort_key"},
         std::exchange(m_postponedRows, {}));
 }
 

@@ -65,6 +65,13 @@ public:
     /// Returns the records in \p collection that are not deleted. Returns nothing if it exceeds 5,000
     /// records, including tombstones, or 2 million characters.
     std::optional<QList<Record>> all(const QString &collection) const;
+    /// Returns up to \p limit records of \p series whose sort key is at most \p maxSortKey, highest key
+    /// first.
+    ///
+    /// A collection has series if one of its Collection::indexes consists of a text field, which names the
+    /// series, and a DerivedField, which is the sort key.
+    QList<Record> latest(const QString &collection, const QString &series, qint64 maxSortKey,
+                         int limit) const;
     /// Returns the records of \p collections whose change number is greater than \p number and not in
     /// \p skipped: at most \p limit, and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,

@@ -132,7 +132,7 @@ constexpr const char *initialSchema[] = {
     // records and idempotency_records append their rows, so the randomly ordered idempotency keys affect only
     // a small index. See storedids.h for the format of the IDs.
     //
-    // fields is the result of encodeFields().
+    // fields is the result of encodeFields(). For series and sort_key, see RecordRepository::latest().
     "CREATE TABLE records ("
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
     " record_id BLOB NOT NULL,"
@@ -144,9 +144,11 @@ constexpr const char *initialSchema[] = {
     " change_number INTEGER NOT NULL,"
     " last_operation_id BLOB NOT NULL,"
     " fields TEXT NOT NULL,"
+    " series TEXT NOT NULL DEFAULT '',"
+    " sort_key INTEGER NOT NULL DEFAULT 0,"
     " PRIMARY KEY (actor_id, record_id),"
     " UNIQUE (actor_id, change_number)) STRICT",
-    "CREATE INDEX records_by_collection ON records (actor_id, collection)",
+    "CREATE INDEX records_by_collection ON records (actor_id, collection, series, sort_key)",
 
     // The collections that count toward the limit of an account.
     "CREATE TABLE collections ("
@@ -179,8 +181,8 @@ constexpr const char *initialSchema[] = {
     " PRIMARY KEY (actor_id, change_number)) STRICT, WITHOUT ROWID",
 };
 
-// Versions 1 to 8 belong to Daybook 2.0 and earlier.
-constexpr std::array allMigrations = {Migration{9, initialSchema}};
+// Versions 1 to 8 belong to Daybook 2.0 and earlier, and version 9 was never released.
+constexpr std::array allMigrations = {Migration{10, initialSchema}};
 
 bool applyMigrations(Database &database, std::span<const Migration> migrations, int from)
 {

@@ -37,6 +37,7 @@ QMap<QString, ServerResponse> webAppResponses()
                                                {u"html"_s, "text/html; charset=utf-8"},
                                                {u"js"_s, "text/javascript; charset=utf-8"},
                                                {u"png"_s, "image/png"},
+                                               {u"svg"_s, "image/svg+xml"},
                                                {u"webmanifest"_s, "application/manifest+json"}};
     QMap<QString, ServerResponse> responses;
     QCryptographicHash version(QCryptographicHash::Sha256);
@@ -76,6 +77,7 @@ void addDaybookEndpoints(ServiceOptions &options)
     options.decodeReading = decodeReadingRequest;
     options.decodePhoneEntry = decodePhoneEntry;
     options.listPhoneDefinitions = listPhoneDefinitions;
+    options.readPhoneOverview = readPhoneOverview;
     options.webApp = webAppResponses();
     options.startPage = startPageResponse();
 }

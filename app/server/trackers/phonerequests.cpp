@@ -1,10 +1,14 @@
 #include "app/server/trackers/phonerequests.h"
 
 #include "app/server/trackers/entrydraft.h"
+#include "models/calendar/accountsettings.h"
 #include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/objectreader.h"
+
+#include <cmath>
 
 namespace daybook::server {
 
@@ -104,32 +108,88 @@ std::optional<PhoneValue> oneTapValue(const Tracker &tracker)
     return value ? std::optional(PhoneValue{field.key, *value, scaleOf(field)}) : std::nullopt;
 }
 
+/// Returns \p value of \p field in the unit of its input. A value that cannot be converted keeps its unit.
+PhoneValue toPhoneValue(const TrackerField &field, const Quantity &value)
+{
+    const QString unit = inputFor(field).second;
+    if (value.unit == unit)
+        return {field.key, value, scaleOf(field)};
+    const auto conversion = field.accepts(value.unit) ? conversionBetween(value.unit, unit) : std::nullopt;
+    if (!conversion)
+        return {field.key, value};
+    const auto rounded =
+        Decimal::fromJsonNumber((*conversion)(Rational(value.number)).toString().toStdString());
+    if (!rounded)
+        return {field.key, value};
+    return {field.key, {*rounded, unit}, scaleOf(field)};
+}
+
+/// Adds the finite limits of \p range to \p writer, in the unit of the input for \p field.
+void writeRange(JsonWriter &writer, const TrackerField &field, const UsualRange &range)
+{
+    const auto conversion = conversionBetween(field.displayUnit(), inputFor(field).second);
+    const double factor = 1000 * (conversion ? conversion->factor.toDouble() : 1);
+    constexpr double roundingError = 0.01; // A limit that is a stored number must stay in the range.
+    const auto write = [&writer](const char *name, double thousandths) {
+        if (std::abs(thousandths) <= double(Decimal::maximumThousandths))
+            writer.number(name, *Decimal::fromThousandths(qint64(thousandths)));
+    };
+    write("minimum", std::ceil(range.minimum * factor - roundingError));
+    write("maximum", std::floor(range.maximum * factor + roundingError));
+}
+
+/// Returns true if negative numbers are common enough in \p field to deserve a button.
+bool canBeNegative(const Tracker &tracker, const TrackerField &field)
+{
+    if (field.type != FieldType::Number)
+        return false;
+    if (isCurrency(field.unit) || field.spendingSign != 0) // A refund has the other sign.
+        return tracker.subject() != Subject::Car && !field.isIncome;
+    if (const auto lowerLimit = field.lowerLimit())
+        return lowerLimit->sign() < 0;
+    const bool isUnknownQuantity = field.unit.isEmpty() && tracker.subject() == Subject::Other;
+    return isUnknownQuantity || dimensionOf(field.unit) == Dimension::Temperature;
+}
+
+QByteArray encodeField(const Tracker &tracker, const TrackerField &field)
+{
+    const auto [input, unit] = inputFor(field);
+    QList<QByteArray> words;
+    for (const QString &word : field.ratingWords)
+        words += jsonString(word);
+    JsonWriter writer;
+    writer.text("key", field.key)
+        .text("name", field.name)
+        .text("input", input)
+        .text("unit", unit)
+        .number("scale", scaleOf(field))
+        .number("decimals", qint64(field.decimals.value_or(0)))
+        .rawJson("ratingWords", jsonArray(words))
+        .boolean("spendingIsNegative", field.spendingSign < 0 && !field.isIncome)
+        .boolean("isIncome", field.isIncome)
+        .boolean("isMeter", tracker.aggregationOf(field) == TrackerKind::Meter && !field.canRunBackward)
+        .boolean("canBeNegative", canBeNegative(tracker, field));
+    writeRange(writer, field, usualRange(tracker, field));
+    return writer.object();
+}
+
 QByteArray encodeDefinition(const Tracker &tracker)
 {
     QList<QByteArray> fields;
-    for (const TrackerField &field : tracker.visibleFields()) {
-        const auto [input, unit] = inputFor(field);
-        QList<QByteArray> words;
-        for (const QString &word : field.ratingWords)
-            words += jsonString(word);
-        fields += JsonWriter()
-                      .text("key", field.key)
-                      .text("name", field.name)
-                      .text("input", input)
-                      .text("unit", unit)
-                      .number("scale", scaleOf(field))
-                      .number("decimals", qint64(field.decimals.value_or(0)))
-                      .rawJson("ratingWords", jsonArray(words))
-                      .boolean("spendingIsNegative", field.spendingSign < 0 && !field.isIncome)
-                      .object();
-    }
+    const QList<TrackerField> visibleFields = tracker.visibleFields();
+    for (const TrackerField &field : visibleFields)
+        fields += encodeField(tracker, field);
     JsonWriter writer;
     writer.text("id", tracker.id.toString())
         .text("name", tracker.title())
         .text("color", tracker.color)
         .text("group", tracker.group)
-        .boolean("journal", tracker.isJournal())
+        .text("kind", trackerKindName(tracker.kind))
+        .text("subject", subjectName(tracker.subject()))
         .rawJson("fields", jsonArray(fields));
+    if (hasDescendingPair(tracker))
+        writer.rawJson("descending",
+                       jsonArray({jsonString(visibleFields[0].key), jsonString(visibleFields[1].key)}));
     if (const auto value = oneTapValue(tracker))
         writer.rawJson("oneTapValue", encodePhoneValue(*value));
     return writer.object();
@@ -188,7 +248,8 @@ RecordDraft readPhoneEntry(ObjectReader &members)
     EntryFields entry{.trackerId = members.recordId("tracker"),
                       .recordedAt = readEntryTime(members),
                       .note = members.optionalText("note", maximumNoteCodePoints),
-                      .label = members.optionalText("label", maximumLabelCodePoints)};
+                      .label = members.optionalText("label", maximumLabelCodePoints),
+                      .isConfirmed = members.optionalBoolean("confirmed")};
     QList<PhoneValue> values;
     QList<QByteArray> canonicalValues;
     for (const JsonValue &element : members.array("values")) {
@@ -212,20 +273,137 @@ RecordDraft readPhoneEntry(ObjectReader &members)
             .encodeResponse = encodeAddedEntry};
 }
 
+/// The part of an account that a phone shows.
+struct PhoneView
+{
+    TrackerList allTrackers;
+    QList<Tracker> shownTrackers;
+    int dayStartHour = 0;
+};
+
+Decoded<PhoneView> readPhoneView(const DraftContext &context)
+{
+    const auto trackers = context.records(trackerCollection().name);
+    const auto trackerSettings = context.records(trackerSettingCollection().name);
+    const auto settings = context.records(settingCollection().name);
+    if (!trackers || !settings)
+        return tooManyTrackersProblem();
+    // The settings of trackers grow with each skipped day. The forms also work without them.
+    const GrantedTrackers granted(*trackers + trackerSettings.value_or(QList<Record>()), context.grants);
+    QList<Tracker> shown = granted.trackers().ordered();
+    shown.removeIf([&granted](const Tracker &tracker) {
+        return !isAvailableOnPhone(tracker) || !granted.contains(tracker);
+    });
+    return PhoneView{granted.trackers(), shown, AccountSettings::from(*settings).dayStartHour};
+}
+
+bool canRead(const DraftContext &context) { return !context.grants || context.grants->contains(readGrant); }
+
+/// Returns the newest entries of \p tracker up to the end of \p day, newest first. Includes the entries that
+/// a merge has not moved yet.
+QList<Entry> recentEntries(const DraftContext &context, const PhoneView &view, const Tracker &tracker,
+                           QDate day)
+{
+    constexpr int maxEntries = 300; // A glucose sensor adds 288 entries per day.
+    const qint64 maxSortKey = EntryTime(view.dayStartHour > 0 ? day.addDays(1) : day).sortKey();
+    QList<Entry> entries;
+    for (const QList<RecordId> origins = view.allTrackers.originsOf(tracker.id);
+         const RecordId &origin : origins) {
+        for (const QList<Record> records =
+                 context.latest(entryCollection().name, origin.toString(), maxSortKey, maxEntries);
+             const Record &record : records) {
+            Entry entry = Entry::from(record);
+            entry.fields = view.allTrackers.followMerges(entry.fields);
+            if (entry.fields.trackerId == tracker.id && entry.fields.recordedAt.day(view.dayStartHour) <= day)
+                entries += entry;
+        }
+    }
+    std::ranges::stable_sort(entries, std::greater(),
+                             [](const Entry &entry) { return entry.fields.recordedAt.sortKey(); });
+    return entries;
+}
+
+/// Encodes the only parts of \p entry that a phone may read.
+QByteArray encodeReadableEntry(const Tracker &tracker, const Entry &entry)
+{
+    QList<QByteArray> values;
+    for (const TrackerField &field : tracker.visibleFields()) {
+        if (const auto value = entry.fields.value(field.key))
+            values += encodePhoneValue(toPhoneValue(field, *value));
+    }
+    return JsonWriter()
+        .text("id", entry.id.toString())
+        .text("recordedAt", entry.fields.recordedAt.toString())
+        .text("label", entry.fields.label)
+        .rawJson("values", jsonArray(values))
+        .object();
+}
+
+QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, const Tracker &tracker,
+                          QDate day)
+{
+    constexpr qsizetype maxEntriesOfDay = 50;
+    constexpr qsizetype maxLabels = 30;
+    const QList<Entry> entries = recentEntries(context, view, tracker, day);
+    QList<QByteArray> entriesOfDay;
+    QList<QByteArray> labels;
+    for (const Entry &entry : entries) {
+        if (entry.fields.recordedAt.day(view.dayStartHour) == day)
+            entriesOfDay += encodeReadableEntry(tracker, entry);
+        if (const QByteArray label = jsonString(entry.fields.label);
+            !entry.fields.label.isEmpty() && !labels.contains(label))
+            labels += label;
+    }
+    QList<QByteArray> ranges;
+    for (const TrackerField &field : tracker.visibleFields()) {
+        JsonWriter range;
+        writeRange(range.text("field", field.key), field,
+                   usualRange(tracker, field, entries, OffsetDateTime{context.now}));
+        ranges += range.object();
+    }
+    JsonWriter writer;
+    writer.text("id", tracker.id.toString())
+        .rawJson("today", jsonArray(entriesOfDay.mid(0, maxEntriesOfDay)))
+        .boolean("hasMoreToday", entriesOfDay.size() > maxEntriesOfDay)
+        .rawJson("labels", jsonArray(labels.mid(0, maxLabels)))
+        .rawJson("ranges", jsonArray(ranges));
+    if (!entries.isEmpty())
+        writer.rawJson("last", encodeReadableEntry(tracker, entries.first()));
+    return writer.object();
+}
+
 } // namespace
 
-Decoded<QByteArray> listPhoneDefinitions(const DraftContext &context)
+Decoded<QByteArray> listPhoneDefinitions(const DraftContext &context, const QUrlQuery &)
 {
-    const auto records = context.records(trackerCollection().name);
-    if (!records)
-        return tooManyTrackersProblem();
-    const GrantedTrackers granted(*records, context.grants);
+    TRY_ASSIGN(const PhoneView view, readPhoneView(context));
     QList<QByteArray> definitions;
-    for (const Tracker &tracker : granted.trackers().ordered()) {
-        if (isAvailableOnPhone(tracker) && granted.contains(tracker))
-            definitions += encodeDefinition(tracker);
-    }
-    return JsonWriter().rawJson("trackers", jsonArray(definitions)).object();
+    for (const Tracker &tracker : view.shownTrackers)
+        definitions += encodeDefinition(tracker);
+    return JsonWriter()
+        .rawJson("trackers", jsonArray(definitions))
+        .boolean("canRead", canRead(context))
+        .number("dayStartHour", qint64(view.dayStartHour))
+        .object();
+}
+
+Decoded<QByteArray> readPhoneOverview(const DraftContext &context, const QUrlQuery &query)
+{
+    if (!canRead(context))
+        return Problem{ProblemCode::Forbidden,
+                       u"This phone may not read entries. Add it again, and allow that."_s};
+    const QDate day = QDate::fromString(query.queryItemValue(u"date"_s), u"yyyy-MM-dd"_s);
+    // Any other date would let a phone read the whole history, day by day.
+    constexpr int maxDaysFromUtc = 2;
+    const QDate today = EntryTime(OffsetDateTime{context.now}).date();
+    if (!day.isValid() || std::abs(today.daysTo(day)) > maxDaysFromUtc)
+        return validationFailed({{u"/date"_s, u"must be the current date, such as %1; check the clock"_s.arg(
+                                                  today.toString(Qt::ISODate))}});
+    TRY_ASSIGN(const PhoneView view, readPhoneView(context));
+    QList<QByteArray> overviews;
+    for (const Tracker &tracker : view.shownTrackers)
+        overviews += encodeOverview(context, view, tracker, day);
+    return JsonWriter().rawJson("trackers", jsonArray(overviews)).object();
 }
 
 Decoded<RecordDraft> decodePhoneEntry(const QByteArray &body) { return decodeRequest(body, readPhoneEntry); }

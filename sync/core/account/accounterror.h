@@ -12,6 +12,9 @@ namespace daybook {
 /// unreachable, or the user has deleted the entry; libsecret reports these cases in the same way.
 inline constexpr QLatin1StringView keychainLockedCode{"KEYCHAIN_LOCKED"};
 
+/// The Error::code if the server does not have SignInInput::key. No request was sent.
+inline constexpr QLatin1StringView keyMismatchCode{"KEY_MISMATCH"};
+
 /// The error of a request for an account.
 struct AccountError : Error
 {

@@ -9,8 +9,8 @@ namespace daybook {
 struct ServerCertificate
 {
     QString server;          ///< the host, followed by the port unless it is the default
-    QByteArray fingerprint;  ///< SHA-256 of the certificate
-    bool hasChanged = false; ///< the user trusts a different certificate for this server
+    QByteArray fingerprint;  ///< SHA-256 of its SubjectPublicKeyInfo (RFC 7469, section 2.4)
+    bool hasChanged = false; ///< the user trusts a different key for this server
 
     bool operator==(const ServerCertificate &) const = default;
 };

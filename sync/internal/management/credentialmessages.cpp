@@ -144,6 +144,7 @@ QByteArray encodePairing(const Pairing &pairing)
         .text("id", pairing.credentialId)
         .text("code", pairing.code)
         .number("expiresIn", qint64(pairing.expiresIn.count()))
+        .text("pageAddress", pairing.pageAddress)
         .object();
 }
 
@@ -151,7 +152,8 @@ std::optional<Pairing> decodePairing(const QByteArray &body)
 {
     return decodeResponse(body, [](ObjectReader &members) {
         return Pairing{members.text("id"), members.text("code", 64),
-                       std::chrono::seconds(members.integer("expiresIn", 1, 86'400))};
+                       std::chrono::seconds(members.integer("expiresIn", 1, 86'400)),
+                       members.optionalText("pageAddress")};
     });
 }
 

@@ -39,7 +39,7 @@ struct PairingRequest
 QByteArray encodePairingRequest(const PairingRequest &request);
 Decoded<PairingRequest> decodePairingRequest(const QByteArray &body);
 
-/// These functions omit Pairing::pageAddress, because a server behind a proxy does not know its address.
+/// Pairing::pageAddress is empty in these functions if the server does not know its public address.
 QByteArray encodePairing(const Pairing &pairing);
 std::optional<Pairing> decodePairing(const QByteArray &body);
 

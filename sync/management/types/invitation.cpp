@@ -10,20 +10,38 @@ using namespace Qt::StringLiterals;
 
 QString Invitation::link() const
 {
-    if (!isPasswordReset())
-        return u"%1/#invite=%2"_s.arg(server, code);
-    return u"%1/#reset=%2:%3"_s.arg(server, QString::fromLatin1(QUrl::toPercentEncoding(username)), code);
+    const QString encodedName = QString::fromLatin1(QUrl::toPercentEncoding(username));
+    QStringList parts;
+    if (isPasswordReset())
+        parts += u"reset=%1:%2"_s.arg(encodedName, code);
+    else if (!code.isEmpty())
+        parts += "invite="_L1 + code;
+    else if (!username.isEmpty())
+        parts += "user="_L1 + encodedName;
+    if (!key.isEmpty())
+        parts += "key="_L1 + QString::fromLatin1(key.toHex());
+    return server + "/#"_L1 + parts.join(u'&');
 }
 
 std::optional<Invitation> Invitation::fromLink(const QString &text)
 {
-    static const QRegularExpression pattern(
-        uR"((?s)\A.*(https?://[^\s#]+)#(?:invite=|reset=([^\s:]+):)([0-9a-f]{32}))"_s);
+    // The possessive quantifiers and the lookahead reject a link that ends within its key.
+    static const QRegularExpression pattern(uR"((?sx) \A.* (?<server>https?://[^\s\#]+) \#
+            (?: invite=(?<code>[0-9a-f]{32})
+              | reset=(?<name>[^\s:]+):(?<resetCode>[0-9a-f]{32})
+              | user=(?<user>[\w%.~-]++)
+              | (?=key=[0-9a-f]{64}) )
+            (?: &?key=(?<key>[0-9a-f]{64}) )?+ (?!&))"_s);
     const QRegularExpressionMatch match = pattern.match(text);
-    const QString address = canonicalServerAddress(match.captured(1));
-    if (address.isEmpty())
+    const QString encodedName = match.captured(u"name") + match.captured(u"user");
+    const Invitation invitation{.server = canonicalServerAddress(match.captured(u"server")),
+                                .code = match.captured(u"code") + match.captured(u"resetCode"),
+                                .username = QUrl::fromPercentEncoding(encodedName.toUtf8()),
+                                .key = QByteArray::fromHex(match.captured(u"key").toLatin1())};
+    if (invitation.server.isEmpty() ||
+        (!invitation.key.isEmpty() && !invitation.server.startsWith("https:"_L1)))
         return std::nullopt;
-    return Invitation{address, match.captured(3), QUrl::fromPercentEncoding(match.captured(2).toUtf8())};
+    return invitation;
 }
 
 } // namespace daybook

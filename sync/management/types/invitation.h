@@ -8,18 +8,21 @@
 
 namespace daybook {
 
-/// A single-use code from the server's operator, which creates an account or resets a password.
+/// The content of a link with which a computer joins a server. With a code from the server's operator, it
+/// creates an account or resets a password. Without a code, it is not secret.
 struct DAYBOOKSYNC_MANAGEMENT_EXPORT Invitation
 {
     QString server;        ///< see canonicalServerAddress()
-    QString code;          ///< 32 lowercase hexadecimal digits; never log it
-    QString username = {}; ///< set only for a password reset
+    QString code = {};     ///< 32 lowercase hexadecimal digits, or empty; works once; never log it
+    QString username = {}; ///< empty if the user chooses it
+    QByteArray key = {}; ///< see ServerCertificate::fingerprint; empty if an authority vouches for the server
 
-    bool isPasswordReset() const { return !username.isEmpty(); }
-    /// Returns `SERVER/#invite=CODE` or `SERVER/#reset=USERNAME:CODE`. Browsers do not send the fragment.
+    bool isPasswordReset() const { return !code.isEmpty() && !username.isEmpty(); }
+    /// Returns `SERVER/#invite=CODE`, `SERVER/#reset=USERNAME:CODE` or `SERVER/#user=USERNAME`, followed by
+    /// `&key=HEX` if there is a key, or else `SERVER/#key=HEX`. Browsers do not send the fragment.
     QString link() const;
     /// Parses the last link() in \p text. Ignores the surrounding text, such as the content of a field into
-    /// which the link was pasted.
+    /// which the link was pasted. Returns no value if the link is incomplete, or has a key without HTTPS.
     static std::optional<Invitation> fromLink(const QString &text);
 };
 

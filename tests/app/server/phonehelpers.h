@@ -112,6 +112,16 @@ inline TestAccount pairPhone(ServiceFixture &fixture, const Pairing &pairing)
         session[u"account"][u"accountId"].toString().toLatin1(), session[u"token"].toString().toLatin1(), {}};
 }
 
+inline QDate serverDate(const ServiceFixture &fixture)
+{
+    return OffsetDateTime{fixture.clock.now()}.wallClock().date();
+}
+
+inline QByteArray overviewTarget(QDate date)
+{
+    return "/v1/phone/overview?date=" + date.toString(Qt::ISODate).toLatin1();
+}
+
 /// Returns the body of `POST /v1/phone/entries`. \p content has the form `TRACKER FIELD NUMBER [UNIT
 /// [SCALE]]`, where TRACKER is the argument for testtrackers::idOf().
 inline QByteArray phoneEntryJson(const QByteArray &id, const QByteArray &content = "bp systolic 120 mmHg")

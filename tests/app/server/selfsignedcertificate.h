@@ -2,6 +2,8 @@
 
 #include "tests/support/childprocess.h"
 
+#include <QCryptographicHash>
+#include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
 
@@ -26,6 +28,31 @@ public:
                           .arg(address, keyPath(), certificatePath(), keyType)
                           .split(QLatin1Char(' ')));
         if (!openssl.waitForFinished() || openssl.exitCode() != 0)
+            qFatal("%s", openssl.readAllStandardError().constData());
+    }
+
+    /// Returns the SHA-256 hash of the public key, as openssl encodes it.
+    QByteArray keyFingerprint() const
+    {
+        ChildProcess openssl;
+        openssl.start(QStringLiteral("openssl"),
+                      QStringLiteral("pkey -pubout -outform der -in").split(QLatin1Char(' ')) << keyPath());
+        openssl.waitForFinished();
+        return QCryptographicHash::hash(openssl.readAllStandardOutput(), QCryptographicHash::Sha256);
+    }
+
+    /// Replaces the certificate with one for the same key, which \p authority has issued.
+    void signWith(const SelfSignedCertificate &authority) const
+    {
+        const QString signedPath = m_folder.filePath(QStringLiteral("signed.pem"));
+        ChildProcess openssl;
+        openssl.start(
+            QStringLiteral("openssl"),
+            QStringLiteral("x509 -days 1 -set_serial 2 -in %1 -CA %2 -CAkey %3 -out %4")
+                .arg(certificatePath(), authority.certificatePath(), authority.keyPath(), signedPath)
+                .split(QLatin1Char(' ')));
+        if (!openssl.waitForFinished() || !QFile::remove(certificatePath()) ||
+            !QFile::rename(signedPath, certificatePath()))
             qFatal("%s", openssl.readAllStandardError().constData());
     }
 

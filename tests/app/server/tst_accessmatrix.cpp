@@ -15,9 +15,9 @@ namespace {
 
 /// The columns of the matrix. Each request addresses the data of Ann.
 const QByteArrayList callers = {
-    "owner",    "no token",      "expired",  "revoked device", "revoked API token",
-    "add-only", "read-only",     "disabled", "other account",  "other account naming the owner",
-    "phone",    "revoked phone",
+    "owner",    "no token",      "expired",       "revoked device", "revoked API token",
+    "add-only", "read-only",     "disabled",      "other account",  "other account naming the owner",
+    "phone",    "revoked phone", "reading phone",
 };
 
 struct RouteRow
@@ -33,28 +33,30 @@ const QByteArray newId = "33333333-3333-4333-8333-333333333333";
 
 const QList<RouteRow> matrix = {
     // clang-format off
-    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401", simpleEntryJson(newId)},
-    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401", createNote({}, noteFields, newId).body},
-    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401"},
-    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401", updateNote({}, {}, noteFields).body},
-    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403 403 401"},
-    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403 403 401", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
-    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403 403 401", R"({"tracker":"Weight","value":1})"},
-    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403 403 401"},
-    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401"},
-    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401"},
-    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
-    {"POST /v1/accounts/me/deletion",              "204 401 401 401 401 403 403 403 204 403 403 401", encodeAccountDeletion(u"a long secret"_s)},
-    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401"},
-    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401"},
-    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401"},
-    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403 403 401"},
-    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401", encodeApiTokenRequest({u"new"_s})},
-    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401"},
-    {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
-    {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401"},
-    {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401", phoneEntryJson(entryOne)},
-    {"DELETE /v1/phone/entries/{id}",               "204 401 401 401 401 403 403 403 404 403 204 401"},
+    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401 403", simpleEntryJson(newId)},
+    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401 403", createNote({}, noteFields, newId).body},
+    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401 403"},
+    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401 403", updateNote({}, {}, noteFields).body},
+    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403 403 401 403"},
+    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403 403 401 403", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
+    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403 403 401 403", R"({"tracker":"Weight","value":1})"},
+    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403 403 401 403"},
+    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401 403"},
+    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401 403"},
+    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401 403", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
+    {"POST /v1/accounts/me/deletion",              "204 401 401 401 401 403 403 403 204 403 403 401 403", encodeAccountDeletion(u"a long secret"_s)},
+    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401 403"},
+    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401 403"},
+    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401 403"},
+    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403 403 401 403"},
+    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401 403", encodeApiTokenRequest({u"new"_s})},
+    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401 403"},
+    {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401 403", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
+    {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401 200"},
+    {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401 201", phoneEntryJson(entryOne)},
+    {"GET /v1/phone/overview",                      "200 401 401 401 401 403 403 403 200 403 403 401 200"},
+    {"PUT /v1/phone/entries/{id}",                  "200 401 401 401 401 403 403 403 422 403 200 401 200", phoneEntryJson(newId)},
+    {"DELETE /v1/phone/entries/{id}",               "204 401 401 401 401 403 403 403 404 403 204 401 204"},
     // These routes ignore the bearer token. Two requests carry it in their bodies, where it is not valid.
     {"POST /v1/accounts",                          "409", encodeSignUp({u"ann"_s, u"not the secret"_s, {}})},
     {"POST /v1/sessions",                          "401", encodeSignIn({u"ann"_s, u"not the secret"_s, {}})},
@@ -119,7 +121,13 @@ private Q_SLOTS:
         m_callers["revoked phone"] = pairPhone(fixture, revoked);
         QCOMPARE(send("DELETE", "/v1/sessions/" + revoked.credentialId.toLatin1()).status, 204);
         m_callers["phone"] = pairPhone(fixture, createPairing(fixture, ann));
+        m_callers["reading phone"] =
+            pairPhone(fixture, createPairing(fixture, ann, phoneGrants({}, true, true)));
         QCOMPARE(storeTracker(fixture, ann, testtrackers::bloodPressure()), 201);
+        const EntryFields noted{.trackerId = testtrackers::bloodPressure().id,
+                                .recordedAt = serverDate(fixture),
+                                .note = QString::fromLatin1(privateText)};
+        QCOMPARE(storeRecord(fixture, ann, {entryCollection(), testtrackers::idOf("noted"), noted}), 201);
         QCOMPARE(fixture
                      .send(keyedRequest(m_callers["phone"], "k", "POST", "/v1/phone/entries",
                                         phoneEntryJson(newId)))
@@ -180,6 +188,7 @@ private Q_SLOTS:
                 .replace("{name}/records/{id}", QByteArray("{name}/records/" + entryTwo))
                 .replace("{name}", "notes")
                 .replace("{file}", "")
+                .replace("/v1/phone/overview", overviewTarget(serverDate(fixture)))
                 .replace("entries/{id}", QByteArray("entries/" + newId))
                 .replace("{id}", route.contains("tokens") ? m_tokenId : m_deviceId);
         ServerRequest request = authenticated(
@@ -193,7 +202,7 @@ private Q_SLOTS:
 
         QVERIFY2(response.status == status, QByteArray::number(response.status) + ' ' + response.body);
         const bool isAdmitted = status < 300 && !caller.startsWith("other account");
-        if (!isAdmitted || caller == "add-only" || caller == "phone")
+        if (!isAdmitted || caller == "add-only" || caller.endsWith("phone"))
             QVERIFY2(!response.body.contains(privateText), response.body);
         if (!isAdmitted || caller == "read-only")
             QCOMPARE(stateOfAnn(fixture), stateBefore);

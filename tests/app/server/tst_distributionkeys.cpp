@@ -1,5 +1,6 @@
 #include "app/server/maintenance/distribution.h"
 #include "app/server/trackers/daybookendpoints.h"
+#include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/cituscluster.h"
 #include "tests/support/testing.h"
@@ -54,6 +55,7 @@ private Q_SLOTS:
                          ann),
              201},
             {get("/v1/phone/definitions"), 200},
+            {get(overviewTarget(serverDate(m_fixture))), 200},
             {get("/v1/changes"), 200}};
         QByteArray checkpoint;
         for (auto [request, status] : requests) {

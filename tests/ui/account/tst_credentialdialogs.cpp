@@ -12,6 +12,7 @@
 #include "ui/account/tokensecretdialog.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QLineEdit>
 #include <QListWidget>
@@ -33,10 +34,12 @@ class TestCredentialDialogs : public QObject
 private Q_SLOTS:
     void warnsAboutAddressWithoutOfflineStart()
     {
-        const auto warns = [](const QString &address) {
-            const AddPhoneDialog dialog(QUrl(address), {});
-            return !childNamed<InlineMessage>(dialog, "addressWarning")->isHidden();
+        const auto warns = [](const QString &address, bool isKeyPinned = false) {
+            AddPhoneDialog dialog({});
+            dialog.showPairing({{}, {}, 10min, address}, isKeyPinned);
+            return !childNamed<InlineMessage>(dialog, "message")->isHidden();
         };
+        QVERIFY(warns(u"https://192.168.1.5:8640"_s, true));
         QVERIFY(warns(u"http://example.org"_s));
         QVERIFY(warns(u"https://localhost"_s));
         QVERIFY(!warns(u"https://example.org/daybook"_s));
@@ -45,8 +48,8 @@ private Q_SLOTS:
     void grantsOnlyCheckedTrackersAndHidesExpiredCode()
     {
         AddPhoneDialog dialog(
-            {}, testtrackers::listOf({testtrackers::simple("Diary"), testtrackers::simple("Weight")}).listed()
-                    << Tracker::placeholder({}));
+            testtrackers::listOf({testtrackers::simple("Diary"), testtrackers::simple("Weight")}).listed()
+            << Tracker::placeholder({}));
         dialog.show();
         const QSignalSpy requests(&dialog, &AddPhoneDialog::pairingRequested);
         dialog.findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
@@ -58,6 +61,9 @@ private Q_SLOTS:
         QVERIFY(childNamed<QLineEdit>(dialog, "codeEdit")->isVisible());
         QTRY_VERIFY(button->isVisible() && button->isEnabled());
         QVERIFY(!childNamed<QLineEdit>(dialog, "codeEdit")->isVisible());
+        childNamed<QCheckBox>(dialog, "canReadCheckBox")->click();
+        button->click();
+        QVERIFY(requests.value(1).value(1).toStringList().contains(u"read"_s));
     }
 
     void validatesPasswords_data()

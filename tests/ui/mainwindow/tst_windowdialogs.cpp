@@ -35,7 +35,7 @@ private Q_SLOTS:
         row("local entries", [](MainWindow &window) {
             openLocalEntriesPrompt(&window, {{}, 12}, failOnChoice, failOnChoice);
         });
-        row("certificate", [](MainWindow &window) { openCertificatePrompt(&window, {}, failOnChoice); });
+        row("certificate", [](MainWindow &window) { openCertificatePrompt(&window, {}, failOnChoice, {}); });
         row("corrupt database", [](MainWindow &window) {
             auto *dialog =
                 new DatabaseErrorDialog({ErrorKind::StoreCorrupt, {}}, QStringLiteral("/data"), &window);

@@ -369,6 +369,12 @@ private:
         return keyedRequest(m_ann, key, "POST", "/v1/phone/entries", phoneEntryJson(id));
     }
 
+    ServerRequest phoneEdit(const QByteArray &key, const QByteArray &id) const
+    {
+        return keyedRequest(m_ann, key, "PUT", "/v1/phone/entries/" + id,
+                            phoneEntryJson(id, "bp systolic 125 mmHg"));
+    }
+
     ServerRequest phoneDeletion(const QByteArray &key, const QByteArray &id) const
     {
         return keyedRequest(m_ann, key, "DELETE", "/v1/phone/entries/" + id);
@@ -412,6 +418,8 @@ private:
              requestAsAnn("GET", "/v1/phone/definitions"),
              phoneCreation("p1", entryOne),
              phoneCreation("p2", entryTwo),
+             phoneEdit("e1", entryOne),
+             requestAsAnn("GET", overviewTarget(serverDate(m_fixture))),
              phoneDeletion("p3", entryOne),
              requestAsAnn("GET", "/v1/sessions"),
              requestAsAnn("DELETE", "/v1/sessions/" + createOtherSession().toLatin1()),
@@ -456,11 +464,15 @@ private:
         for (const ServerRequest &request :
              {phoneSessionRequest(u"none"_s), jsonRequest("GET", "/phone/none", {}),
               phoneCreation("p1", entryTwo), phoneCreation("p4", entryOne), phoneDeletion("p3", entryTwo),
-              phoneDeletion("p5", entryOne), phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
+              phoneEdit("e1", entryTwo), phoneEdit("e2", entryOne),
+              phoneEdit("e2", "00000000-0000-4000-8000-000000000001"),
+              requestAsAnn("GET", "/v1/phone/overview"), phoneDeletion("p5", entryOne),
+              phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
             sendAndValidate(request);
         const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
         sendAndValidate(update("p6", "\"2\"", "7", entry["id"_L1].toString().toLatin1()));
         sendAndValidate(phoneDeletion("p7", entryOne));
+        sendAndValidate(phoneEdit("e3", entryOne));
     }
 
     void sendRejectedCollectionRequests()
@@ -511,6 +523,7 @@ private:
         sendAndValidate(simpleCreation("s1"));
         sendAndValidate(phoneCreation("p2", entryTwo));
         sendAndValidate(phoneDeletion("p3", entryOne));
+        sendAndValidate(phoneEdit("e1", entryOne));
         sendAndValidate(readingRequest("1"));
         const QJsonDocument reading = QJsonDocument::fromJson(m_fixture.send(readingRequest("1")).body);
         sendAndValidate(remove("k19", "\"1\"", reading["id"_L1].toString().toLatin1()));

@@ -287,7 +287,7 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
         QStringLiteral("WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 1200)"
                        " INSERT INTO records SELECT actor_id, %1, collection, 1, 0, created_at, "
                        "updated_at, i + 1, %1,"
-                       " fields FROM records, n WHERE fields LIKE '%:1.5}%'")
+                       " fields, series, sort_key FROM records, n WHERE fields LIKE '%:1.5}%'")
             .arg(uniqueBlob));
     QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM records")), QStringLiteral("1202"));
 

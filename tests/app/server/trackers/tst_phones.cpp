@@ -1,4 +1,5 @@
 #include "app/server/trackers/daybookendpoints.h"
+#include "models/calendar/accountsettings.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
@@ -174,7 +175,141 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->send(makeRequest(read(idOf(created)), m_ann)).status, 410);
     }
 
+    void pairingNamesPublicAddress()
+    {
+        QCOMPARE(createPairing(*m_fixture, m_ann).pageAddress, QString());
+        m_fixture->stop();
+        m_fixture->options.publicUrl = u"https://example.org/daybook"_s;
+        m_fixture->start();
+        QCOMPARE(createPairing(*m_fixture, m_ann).pageAddress, u"https://example.org/daybook/phone/"_s);
+    }
+
+    void editsOwnEntryOnce()
+    {
+        QCOMPARE(edit("e", "plain value 2").status, 404);
+        QCOMPARE(add("k").status, 201);
+        QCOMPARE(edit("e", "plain value 2").status, 200);
+        QCOMPARE(edit("f", "plain value 3").status, 200);
+        QCOMPARE(edit("e", "plain value 2").status, 200); // A delayed retry is replayed.
+        QCOMPARE(edit("g", "secret value 4").status, 422);
+        QCOMPARE(storedEntries(*m_fixture).size(), 1);
+        QCOMPARE(describeEntry(*m_fixture, storedEntries(*m_fixture).first()), u"plain value=3"_s);
+        QCOMPARE(deleteEntry(entryOne).status, 204);
+        QCOMPARE(edit("h", "plain value 5").status, 410);
+    }
+
+    void editsOnlyKnownContentOfOtherDevice()
+    {
+        const ServerResponse created = add("k");
+        const QByteArray hashes = "00," + headerValue(created, header::contentHash);
+        const auto id = *RecordId::fromString(QString::fromLatin1(idOf(created)));
+        EntryFields fields = storedEntries(*m_fixture).first();
+        QCOMPARE(storeRecord(*m_fixture, m_ann, {entryCollection(), id, fields}), 200);
+        QCOMPARE(edit("e", "plain value 2").status, 412);
+        QCOMPARE(edit("e", "plain value 2", hashes).status, 200);
+        fields.note = u"typed on a computer"_s;
+        QCOMPARE(storeRecord(*m_fixture, m_ann, {entryCollection(), id, fields}), 200);
+        const ServerResponse rejected = edit("f", "plain value 3", hashes);
+        QCOMPARE(rejected.status, 412);
+        QVERIFY(!rejected.body.contains("typed"));
+        QCOMPARE(storedEntries(*m_fixture), QList{fields});
+    }
+
+    void movedEntryKeepsItsId()
+    {
+        const QByteArray id = idOf(add("k"));
+        const TestAccount successor = signUp(*m_fixture, u"bob"_s);
+        QCOMPARE(storeTracker(*m_fixture, successor, testtrackers::simple("plain")), 201);
+        ServerRequest request =
+            keyedRequest(pairPhone(*m_fixture, createPairing(*m_fixture, successor)), "k", "POST",
+                         "/v1/phone/entries", phoneEntryJson(entryOne, "plain value 1"));
+        request.headers.emplaceBack(header::originAccount, m_ann.accountId);
+        QCOMPARE(idOf(m_fixture->send(request)), id);
+    }
+
+    void overviewHasOnlyRecentValuesOfGrantedTrackers()
+    {
+        const QDate today = serverDate(*m_fixture);
+        store("weight", at(today.addDays(-3), 8), u"mass"_s, "70", u"kg"_s, u"old"_s);
+        store("weight", at(today, 7), u"mass"_s, "71", u"kg"_s, u"fasting"_s);
+        store("scale", at(today, 9), u"value"_s, "160", u"lb"_s); // The merge has not moved it.
+        store("weight", at(today.addDays(1), 8), u"mass"_s, "73", u"kg"_s, u"future"_s);
+        store("secret", at(today, 8), u"value"_s, "4711", {}, u"hidden"_s);
+        const QByteArray body = overview("weight", today).body;
+        for (const char *text : {"private", "4711", "hidden", "future"})
+            QVERIFY2(!body.contains(text), body);
+        const QJsonValue weight = QJsonDocument::fromJson(body)[u"trackers"][0];
+        QCOMPARE(numbersOf(weight[u"today"]), (QList{72.575, 71.0})); // 160 × 0.45359237
+        QCOMPARE(weight[u"last"][u"values"][0][u"unit"].toString(), u"kg"_s);
+        QCOMPARE(weight[u"labels"].toArray(), (QJsonArray{u"fasting"_s, u"old"_s}));
+        QCOMPARE(weight[u"ranges"][0][u"minimum"].toDouble(), 43.751);  // above 70 / 1.6
+        QCOMPARE(weight[u"ranges"][0][u"maximum"].toDouble(), 116.119); // below 72.5748 × 1.6
+        QCOMPARE(overview("weight", today.addDays(-3)).status, 422);
+    }
+
+    void overviewFollowsDayStartAndDeletion()
+    {
+        const QDate today = serverDate(*m_fixture);
+        const RecordChange dayStart = AccountSettings{.dayStartHour = 4}.changesTo({}).first();
+        QCOMPARE(storeRecord(*m_fixture, m_ann, {settingCollection(), dayStart.id, *dayStart.after}), 201);
+        store("plain", at(today, 3), u"value"_s, "1");
+        store("plain", at(today, 4), u"value"_s, "2");
+        const RecordId night = store("plain", at(today.addDays(1), 3), u"value"_s, "3");
+        const auto plain = [&] {
+            return QJsonDocument::fromJson(overview("plain", today).body)[u"trackers"][0];
+        };
+        QCOMPARE(numbersOf(plain()[u"today"]), (QList{3.0, 2.0}));
+        QCOMPARE(
+            m_fixture->send(makeRequest(remove("d", "\"1\"", night.toString().toLatin1()), m_ann)).status,
+            204);
+        QCOMPARE(numbersOf(QJsonArray{plain()[u"last"]}), QList{2.0});
+    }
+
 private:
+    static EntryTime at(QDate date, int hour)
+    {
+        return *EntryTime::fromString(u"%1T0%2:00:00+09:00"_s.arg(date.toString(Qt::ISODate)).arg(hour));
+    }
+
+    static QList<double> numbersOf(const QJsonValue &entries)
+    {
+        QList<double> numbers;
+        for (const QJsonValue &entry : entries.toArray())
+            numbers += entry[u"values"][0][u"number"].toDouble();
+        return numbers;
+    }
+
+    /// Adds an entry with a note, as a computer does.
+    RecordId store(const char *tracker, const EntryTime &time, const QString &field, const char *number,
+                   const QString &unit = {}, const QString &label = {})
+    {
+        const RecordId id(QUuid::createUuid());
+        const EntryFields entry{testtrackers::idOf(tracker),
+                                time,
+                                {{field, {*Decimal::fromJsonNumber(number), unit}}},
+                                u"private"_s,
+                                label};
+        if (storeRecord(*m_fixture, m_ann, {entryCollection(), id, entry}) != 201)
+            qFatal("The server rejected the entry.");
+        return id;
+    }
+
+    /// Pairs a phone that may read \p tracker, and requests its overview.
+    ServerResponse overview(const char *tracker, QDate date)
+    {
+        const QStringList grants = phoneGrants({testtrackers::simple(tracker)}, false, true);
+        const TestAccount phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann, grants));
+        return m_fixture->send(authenticated(jsonRequest("GET", overviewTarget(date), {}), phone));
+    }
+
+    ServerResponse edit(const QByteArray &key, const QByteArray &content, const QByteArray &hashes = {})
+    {
+        ServerRequest request = keyedRequest(m_phone, key, "PUT", "/v1/phone/entries/" + entryOne,
+                                             phoneEntryJson(entryOne, content));
+        request.headers.emplaceBack(header::contentHash, hashes);
+        return m_fixture->send(request);
+    }
+
     static QByteArray idOf(const ServerResponse &response)
     {
         return QJsonDocument::fromJson(response.body)[u"id"].toString().toLatin1();
