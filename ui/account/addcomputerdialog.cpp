@@ -46,6 +46,7 @@ AddComputerDialog::AddComputerDialog(const Invitation &link, QWidget *parent) : 
     auto *message = new InlineMessage(this);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QPushButton *copyButton = buttons->addButton(tr("Copy &Link"), QDialogButtonBox::ActionRole);
+    buttons->setFocusProxy(nullptr); // Otherwise, Tab skips Close.
     copyButton->setObjectName(u"copyLinkButton"_s);
     connect(copyButton, &QPushButton::clicked, this, [this, message, link] {
         QGuiApplication::clipboard()->setText(link.link());

@@ -154,7 +154,11 @@ void SignInDialog::applyPastedLink(const QString &text)
         ui->localEntriesHintLabel->hide();
     m_movedAccountId.clear();
     updateMode();
-    const bool needsUsername = ui->usernameEdit->text().isEmpty();
+    // After the server has lost its database, only the same username can take over the entries.
+    const bool needsUsername =
+        ui->usernameEdit->text().isEmpty() || (pasted->username.isEmpty() && !pasted->code.isEmpty());
+    if (needsUsername)
+        ui->usernameEdit->selectAll();
     (needsUsername ? ui->usernameEdit : ui->passwordEdit)->setFocus();
 }
 

@@ -3,7 +3,6 @@
 #include "tests/support/childprocess.h"
 
 #include <QCryptographicHash>
-#include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
 
@@ -20,46 +19,44 @@ public:
         const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment(),
         const QString &keyType = QStringLiteral("ec -pkeyopt ec_paramgen_curve:prime256v1"))
     {
-        ChildProcess openssl;
-        openssl.setProcessEnvironment(environment);
-        openssl.start(QStringLiteral("openssl"),
-                      QStringLiteral("req -x509 -newkey %4 -nodes -days 2 -subj /CN=%1 "
-                                     "-addext subjectAltName=IP:%1 -keyout %2 -out %3")
-                          .arg(address, keyPath(), certificatePath(), keyType)
-                          .split(QLatin1Char(' ')));
-        if (!openssl.waitForFinished() || openssl.exitCode() != 0)
-            qFatal("%s", openssl.readAllStandardError().constData());
+        runOpenSsl(QStringLiteral("req -x509 -newkey %4 -nodes -days 2 -subj /CN=%1 "
+                                  "-addext subjectAltName=IP:%1 -keyout %2 -out %3")
+                       .arg(address, keyPath(), certificatePath(), keyType),
+                   environment);
     }
 
     /// Returns the SHA-256 hash of the public key, as openssl encodes it.
     QByteArray keyFingerprint() const
     {
-        ChildProcess openssl;
-        openssl.start(QStringLiteral("openssl"),
-                      QStringLiteral("pkey -pubout -outform der -in").split(QLatin1Char(' ')) << keyPath());
-        openssl.waitForFinished();
-        return QCryptographicHash::hash(openssl.readAllStandardOutput(), QCryptographicHash::Sha256);
+        return QCryptographicHash::hash(
+            runOpenSsl(QStringLiteral("pkey -pubout -outform der -in %1").arg(keyPath())),
+            QCryptographicHash::Sha256);
     }
 
-    /// Replaces the certificate with one for the same key, which \p authority has issued.
+    /// Replaces the certificate with one for 127.0.0.1 and the same key, which \p authority has issued.
     void signWith(const SelfSignedCertificate &authority) const
     {
-        const QString signedPath = m_folder.filePath(QStringLiteral("signed.pem"));
-        ChildProcess openssl;
-        openssl.start(
-            QStringLiteral("openssl"),
-            QStringLiteral("x509 -days 1 -set_serial 2 -in %1 -CA %2 -CAkey %3 -out %4")
-                .arg(certificatePath(), authority.certificatePath(), authority.keyPath(), signedPath)
-                .split(QLatin1Char(' ')));
-        if (!openssl.waitForFinished() || !QFile::remove(certificatePath()) ||
-            !QFile::rename(signedPath, certificatePath()))
-            qFatal("%s", openssl.readAllStandardError().constData());
+        runOpenSsl(QStringLiteral("req -x509 -days 1 -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 "
+                                  "-key %1 -out %2 -CA %3 -CAkey %4")
+                       .arg(keyPath(), certificatePath(), authority.certificatePath(), authority.keyPath()));
     }
 
     QString keyPath() const { return m_folder.filePath(QStringLiteral("key.pem")); }
     QString certificatePath() const { return m_folder.filePath(QStringLiteral("certificate.pem")); }
 
 private:
+    static QByteArray
+    runOpenSsl(const QString &arguments,
+               const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
+    {
+        ChildProcess openssl;
+        openssl.setProcessEnvironment(environment);
+        openssl.start(QStringLiteral("openssl"), arguments.split(QLatin1Char(' ')));
+        if (!openssl.waitForFinished() || openssl.exitCode() != 0)
+            qFatal("%s", openssl.readAllStandardError().constData());
+        return openssl.readAllStandardOutput();
+    }
+
     QTemporaryDir m_folder;
 };
 

@@ -84,8 +84,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("fragment");
         QTest::addColumn<QString>("username");
         for (const QByteArray target : {"serverEdit", "usernameEdit", "passwordEdit"}) {
-            QTest::addRow("invitation in %s", target.data()) << target << "invite="
-                                                             << "";
+            QTest::addRow("invitation in %s", target.data())
+                << target << "invite=" << (target == "usernameEdit" ? "" : "ann");
             QTest::addRow("reset in %s", target.data()) << target << "reset=a%3A%C3%A4:"
                                                         << "a:ä";
         }

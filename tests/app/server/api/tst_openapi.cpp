@@ -204,7 +204,8 @@ private Q_SLOTS:
                                     << accepts(decodePairingRequest);
         QTest::newRow("NewPhoneSession")
             << phoneSessionRequest(u"code"_s).body << accepts(decodePhoneSessionRequest);
-        QTest::newRow("PhoneEntry") << phoneEntryJson(entryOne) << accepts(decodePhoneEntry);
+        QTest::newRow("PhoneEntry") << phoneEntryJson(entryOne).insert(1, "\"confirmed\":true,")
+                                    << accepts(decodePhoneEntry);
         const QByteArray change = update({}, {}, "1").body;
         const QByteArray batch =
             encodeBatch({{u"key"_s, "PUT", "/v1/collections/entries/records/" + entryOne, "\"1\"", change}});
@@ -470,7 +471,7 @@ private:
               phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
             sendAndValidate(request);
         const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
-        sendAndValidate(update("p6", "\"2\"", "7", entry["id"_L1].toString().toLatin1()));
+        sendAndValidate(update("p6", "\"3\"", "7", entry["id"_L1].toString().toLatin1()));
         sendAndValidate(phoneDeletion("p7", entryOne));
         sendAndValidate(phoneEdit("e3", entryOne));
     }
