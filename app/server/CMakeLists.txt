@@ -47,6 +47,7 @@ add_library(daybook_server_core STATIC
   storage/accountstate.cpp storage/accountstate.h
   storage/circuitbreaker.h
   storage/database.cpp storage/database.h
+  storage/erasure.cpp storage/erasure.h
   storage/fairqueue.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
@@ -86,8 +87,11 @@ if(DAYBOOK_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(daybook_server_http PRIVATE -Wno-tsan)
 endif()
 
-# The endpoints that know trackers, the phone page and the command line. This is a library so that tests can link it.
+# The endpoints that know trackers, the phone page, backups and the command line. This is a library so that tests can
+# link it.
 add_library(daybook_server_options STATIC
+  backup.cpp backup.h
+  dailysnapshots.cpp dailysnapshots.h
   serveroptions.cpp serveroptions.h
   ../platform/compacthelpformatter.h
   ../platform/manualpage.h
@@ -109,7 +113,7 @@ qt_add_resources(daybook_server_options web_icons PREFIX /web BASE ${PROJECT_SOU
   FILES ${subject_icons})
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
-add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
+add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h
   homeserver.cpp homeserver.h
   ../platform/terminal.cpp ../platform/terminal.h)
 target_link_libraries(daybook-server_objects PUBLIC daybook_server_options PRIVATE OpenSSL::Crypto)

@@ -88,11 +88,12 @@ Result<void> checkStagingFolder(const QTemporaryDir &folder, const QString &targ
 }
 
 /// Fails unless \p path is an undamaged server database with the current schema or an older one.
-Result<void> checkStructure(const QString &path)
+Result<void> checkStructure(const QString &path, const CancelCheck &isCanceled = {})
 {
     if (QFileInfo(path).size() == 0)
         return backupError(u"The file is empty."_s);
     TRY_ASSIGN(const auto database, openReadOnly(path, RequiredSchema::CurrentOrOlder));
+    database->setCancelCheck(isCanceled);
     // SQLite pads an incomplete last page with zeros, which integrity_check does not always detect.
     const auto pageSize = database->query("PRAGMA page_size", {});
     if (!pageSize->next() || QFileInfo(path).size() % pageSize->integer(0) != 0)
@@ -103,13 +104,14 @@ Result<void> checkStructure(const QString &path)
     return {};
 }
 
-Result<void> writeSnapshot(const QString &databasePath, const QString &path)
+Result<void> writeSnapshot(const QString &databasePath, const QString &path, const CancelCheck &isCanceled)
 {
     TRY_ASSIGN(const auto database, openReadOnly(databasePath, RequiredSchema::CurrentOrOlder));
+    database->setCancelCheck(isCanceled);
     if (database->query("VACUUM INTO ?", std::array{SqlValue(path)})->failure())
         return backupError(u"Check the free disk space, and run \"daybook-server check\"."_s);
     QFile::setPermissions(path, ownerOnly); // File systems such as FAT have no permissions.
-    return checkStructure(path);
+    return checkStructure(path, isCanceled);
 }
 
 /// Copies the database \p path to \p copyPath without opening it in SQLite, which could modify it.
@@ -248,12 +250,18 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
     const QTemporaryDir staging(target + ".partial-XXXXXX"_L1);
     TRY(checkStagingFolder(staging, target));
     const QString snapshot = staging.filePath(u"server.sqlite"_s);
-    if (const auto written = writeSnapshot(databasePath, snapshot); !written)
+    const Result<void> written = writeSnapshot(databasePath, snapshot, isCanceled);
+    if (isCanceled())
+        return canceledError();
+    if (!written)
         return backupError(u"Cannot back up %1. %2"_s.arg(databasePath, written.error().detail));
     BackupReport report;
     // The consistency rules apply only to the current schema.
-    if (!isCanceled() && openReadOnly(snapshot, RequiredSchema::Current)) {
-        TRY_ASSIGN(report.violations, checkIntegrity(snapshot, options.schema));
+    if (openReadOnly(snapshot, RequiredSchema::Current)) {
+        const auto violations = checkIntegrity(snapshot, options.schema, isCanceled);
+        if (!violations)
+            return isCanceled() ? canceledError() : violations.error();
+        report.violations = *violations;
     }
     TRY(flushToDisk(snapshot));
     if (isCanceled())

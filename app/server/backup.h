@@ -4,8 +4,6 @@
 
 #include <QStringList>
 
-#include <functional>
-
 namespace daybook::server {
 
 /// The outcome of a successful backup or restore.
@@ -18,13 +16,11 @@ struct BackupReport
     QStringList discardedChanges; ///< lines of text about the changes that the restored backup lacks
 };
 
-/// Returns true to cancel a backup or restore. Called between steps, and never after the first change.
-using CancelCheck = std::function<bool()>;
-
 /// Writes a verified snapshot of the SQLite database in \p options to the new file \p path, with owner-only
 /// permissions. A server may be running. The snapshot keeps the schema version of the database.
 ///
-/// Fails if \p path exists or the database is damaged. The file appears only after it is complete.
+/// Fails if \p path exists, the database is damaged, or \p isCanceled returns true. The file appears only
+/// after it is complete. Until then, it is in the folder `PATH.partial-XXXXXX`.
 Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString &path,
                                     const CancelCheck &isCanceled);
 
@@ -33,7 +29,8 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
 /// Keeps the replaced database under a new name.
 ///
 /// Fails without changes if another process has the database open, or if the backup is damaged, belongs to
-/// another application or has a newer schema.
+/// another application or has a newer schema. Calls \p isCanceled between steps, and never after the first
+/// change.
 Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QString &path, const Clock &clock,
                                      const CancelCheck &isCanceled);
 

@@ -262,6 +262,9 @@ int serve(const ServerOptions &options, const Clock &clock)
     std::printf("listening on %s\n", qPrintable((*server)->url()));
     if (*adminServer)
         std::printf("serving metrics on %s\n", qPrintable((*adminServer)->url()));
+    DailySnapshots snapshots(options.service, options.snapshots, clock, metrics);
+    if (const QString hint = snapshots.restoreHint(); !hint.isEmpty())
+        std::puts(qPrintable(hint));
     const auto link = serverLink(options, QUrl((*server)->url()).port());
     if (!link)
         return fail(GeneralFailure, link.error());
@@ -274,6 +277,7 @@ int serve(const ServerOptions &options, const Clock &clock)
                     qPrintable(completeLink(**invitation, *link)));
     if (options.isHome || needsAccount)
         printAddressNote(*link, options, stdout);
+    snapshots.start();
     std::fflush(stdout);
 
     int signal = 0;
@@ -423,8 +427,9 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     if (options.command == ServerOptions::Command::Purge)
-        return report((*service)->purge(),
-                      "Purged the idle sessions, expired responses and idempotency records.");
+        return report(
+            (*service)->purge(PurgeScope::WithOrphanedRows),
+            "Purged the idle sessions, expired responses, idempotency records and rows without an account.");
     return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
 }
 
@@ -473,7 +478,7 @@ int copyToTarget(const ServerOptions &options)
 
 int backUpOrRestore(const ServerOptions &options, const Clock &clock)
 {
-    blockTerminationSignals(); // Cancel between steps instead, so that the temporary files are removed.
+    blockTerminationSignals(); // Cancel the operation instead, so that the temporary files are removed.
     const bool isRestore = options.command == ServerOptions::Command::Restore;
     const QString &path = options.backupPath;
     const auto result = isRestore ? restoreDatabase(options.service, path, clock, isTerminationPending)

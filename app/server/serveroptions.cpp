@@ -106,6 +106,13 @@ Result<void> setLimit(int &limit, const QString &value)
     return {};
 }
 
+Result<void> setSnapshotCount(ServerOptions &options, const QString &value)
+{
+    if (!setLimit(options.snapshots.count, value))
+        return invalidValue(value, "a number such as 30, or 0 for no snapshots");
+    return {};
+}
+
 Result<void> setTrustedProxy(ServerOptions &options, const QString &value)
 {
     for (const QString &item : value.split(u',')) {
@@ -234,6 +241,10 @@ const QList<OptionSpec> settings = {
     {u"requests-per-minute"_s, "COUNT", "Limit per device or token (default: 0, none)",
      [](auto &options, auto &value) { return setLimit(options.service.requestsPerMinute, value); }},
     {u"quota"_s, "SIZE", "Storage per account, such as 1GB (default: none)", setDefaultQuota},
+    {u"snapshots"_s, "COUNT", "Daily snapshots of an SQLite database to keep;\n0 for none (default: 30)",
+     setSnapshotCount},
+    {u"snapshot-folder"_s, "DIR", "Folder for the snapshots\n(default: snapshots, next to the database)",
+     [](auto &options, auto &value) { return assign(options.snapshots.folder, value); }},
     {u"response-retention"_s, "TIME", "How long responses are replayed (default: 30d)",
      [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
     {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
@@ -315,7 +326,8 @@ const QList<CommandSpec> commands = {
      "remove",
      "Permanently delete an account and its entries",
      {u"username"_s, u"yes"_s},
-     "--username is required. Entries on the user's devices are not deleted.\n\n"
+     "--username is required. Entries on the user's devices are not deleted.\n"
+     "Snapshots keep the entries until they expire.\n\n"
      "Example:\n  daybook-server account remove --username ana"},
     {Command::ListAccounts,
      "account",
@@ -384,7 +396,9 @@ const QList<CommandSpec> commands = {
      "purge",
      "Purge idle sessions and expired responses",
      {},
-     "A running server does this every hour.\n\nExample:\n  daybook-server purge"},
+     "A running server does this every hour. Only this command also deletes the rows\n"
+     "without an account that \"check\" reports. They cannot be recovered.\n\n"
+     "Example:\n  daybook-server purge"},
     {Command::Check,
      nullptr,
      "check",

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/server/api/service.h"
+#include "app/server/dailysnapshots.h"
 #include "app/server/http/httpserver.h"
 #include "app/server/trackers/daybookendpoints.h"
 #include "models/entry/entry.h"
@@ -53,6 +54,7 @@ struct ServerOptions
 
     Command command = Command::ShowHelp;
     ServiceOptions service = defaultServiceOptions();
+    SnapshotOptions snapshots;
     HttpOptions http = {.port = 8640};
     std::optional<HttpOptions> adminHttp; ///< the listener for metrics and health checks, if any
     bool allowPlainHttp = false;

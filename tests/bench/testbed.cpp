@@ -37,7 +37,8 @@ Result<void> waitForSuccess(QProcess &process)
 
 Testbed::Testbed(const QDir &folder)
     : m_folder(folder.absoluteFilePath(QStringLiteral("testbed-XXXXXX"))),
-      m_server(m_folder.filePath(QStringLiteral("server.sqlite")))
+      // A snapshot would count as writes of the sync.
+      m_server(m_folder.filePath(QStringLiteral("server.sqlite")), {QStringLiteral("--snapshots=0")})
 {
 }
 

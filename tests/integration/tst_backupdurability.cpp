@@ -80,27 +80,6 @@ private Q_SLOTS:
         QCOMPARE(stepsOf(u"before-schema-100"_s), durableSteps + QStringList{u"remove other"_s});
     }
 
-    void exampleServiceKeepsRecentAndLargerBackups()
-    {
-        QVERIFY(server::openAndMigrate(m_serverDatabase));
-        for (int number = 10; number < 50; ++number) {
-            QFile file(m_folder->filePath(u"daily-2000-%1.sqlite"_s.arg(number)));
-            QVERIFY(file.open(QIODevice::WriteOnly) && file.resize(number == 10 ? 10'000'000 : 1));
-            QVERIFY(file.setFileTime(QDate(2000, 1, 1).startOfDay(), QFile::FileModificationTime));
-        }
-        const QString unit = QString::fromUtf8(
-            fileContents(QFINDTESTDATA("../../resources/packaging/examples/daybook-backup.service")));
-        QString command = unit.section("ExecStart="_L1, 1);
-        command.replace("$$"_L1, "$"_L1).replace("%%"_L1, "%"_L1);
-        command.replace("--config /etc/daybook-server.conf"_L1,
-                        u"--database \"sqlite://%1\""_s.arg(m_serverDatabase));
-        command.prepend(u"cd \"%1\" && PATH=\"%2:$PATH\" "_s.arg(m_folder->path(), programFolder()));
-        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, command}), 0);
-        const QStringList kept = QDir(m_folder->path()).entryList({u"daily-*.sqlite"_s});
-        QCOMPARE(kept.size(), 31);
-        QCOMPARE(kept.first(2), QStringList({u"daily-2000-10.sqlite"_s, u"daily-2000-21.sqlite"_s}));
-    }
-
 private:
     void addSnapshots(int count)
     {

@@ -238,6 +238,13 @@ private Q_SLOTS:
         const TestUser newUser(m_server->url());
         QCOMPARE(newUser.send(newEntry()).status, 201);
         QCOMPARE(countEntries(newUser), 1);
+
+        QByteArray output;
+        QCOMPARE(m_server->run({u"check"_s}, {}, &output), 1);
+        QVERIFY2(output.contains("\"purge\""), output);
+        QCOMPARE(m_server->run({u"purge"_s}), 0);
+        QCOMPARE(m_server->run({u"check"_s}), 0);
+        QCOMPARE(countEntries(newUser), 1);
         syncAndVerify(signIn(), 3);
     }
 
@@ -276,6 +283,8 @@ private Q_SLOTS:
         }
         WAIT_COMPARE(receiver.requests().size(), 1);
         QCOMPARE(TestUser(m_server->url()).send(newEntry()).status, 201);
+        QCOMPARE(m_server->run({u"session"_s, u"list"_s}), 0);
+        QCOMPARE(m_server->run({u"account"_s, u"list"_s}), 0);
 
         isFrozen ? worker.resume() : worker.start();
         const Request request = newEntry();

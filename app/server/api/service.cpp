@@ -264,7 +264,13 @@ Result<void> Service::removeAccount(const QString &username) { return d->account
 
 AccountService &Service::accounts() { return d->accounts; }
 
-Result<void> Service::purge() { return toResult(d->retentionJob->run()); }
+Result<void> Service::purge(PurgeScope scope)
+{
+    using Outcome = TransactionExecutor::Outcome;
+    const Outcome outcome =
+        scope == PurgeScope::WithOrphanedRows ? d->retentionJob->beginOrphanRemovals() : Outcome::Committed;
+    return toResult(std::max(outcome, d->retentionJob->run())); // Committed is the lowest value.
+}
 
 Result<QStringList> Service::checkIntegrity()
 {

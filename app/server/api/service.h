@@ -50,6 +50,12 @@ struct ServiceOptions
     TimeLimit databaseTimeLimit = TimeLimit::PerStatement;
 };
 
+/// Whether Service::purge() also deletes the rows without an account.
+///
+/// Such rows stay on the Citus workers after only the coordinator was restored. A later backup of the
+/// coordinator would make them usable again, so they are deleted only on the operator's command.
+enum class PurgeScope { Expired, WithOrphanedRows };
+
 /// The sync server without its HTTP transport. Owns the controllers, the database threads and the background
 /// jobs.
 ///
@@ -79,7 +85,7 @@ public:
     AccountService &accounts();
 
     /// Runs the retention job now and blocks until it finishes. The job also runs periodically.
-    Result<void> purge();
+    Result<void> purge(PurgeScope scope = PurgeScope::Expired);
     /// Runs server::checkIntegrity() on the database of this service.
     Result<QStringList> checkIntegrity();
     /// Records that the database was restored from a backup. Expires all cursors and raises the lowest

@@ -5,6 +5,7 @@
 #include "app/server/common/response.h"
 #include "app/server/common/timerthread.h"
 #include "app/server/storage/accountstate.h"
+#include "app/server/storage/erasure.h"
 #include "app/server/storage/transactionalhandler.h"
 #include "sync/internal/logging.h"
 
@@ -122,7 +123,27 @@ bool removeNextBatch(Transaction &transaction, qint64 actorId)
     transaction.execute("DELETE FROM invitations WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM webhooks WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM accounts WHERE actor_id = ?", {actorId});
+    addRemovalMarker(transaction, actorId);
     return true;
+}
+
+/// Returns AccountState::storedBytes by actor ID, or an empty hash after a failure. Makes one attempt with a
+/// time limit on its own connection, because a Citus worker may hang.
+QHash<qint64, qint64> readStoredBytes(const QString &location)
+{
+    const auto database = Database::open(location, Database::OpenMode::ReadOnly);
+    if (!database)
+        return {};
+    (*database)->setTimeLimit(TimeLimit::PerStatement);
+    if ((*database)->beginRead().has_value())
+        return {};
+    QHash<qint64, qint64> storedBytes;
+    const auto rows = (*database)->query("SELECT actor_id, stored_bytes FROM account_state", {});
+    while (rows->next())
+        storedBytes.insert(rows->integer(0), rows->integer(1));
+    if (rows->failure() || (*database)->commit())
+        return {};
+    return storedBytes;
 }
 
 } // namespace
@@ -414,10 +435,29 @@ Result<void> AccountService::removeAccount(const QString &username)
         return unknownAccountError();
     if (outcome == Outcome::Committed)
         outcome = finishRemoval(*actorId);
-    if (outcome == Outcome::Committed)
-        return {};
-    return Error{ErrorKind::StoreUnavailable,
-                 u"The account could not be removed completely. Run the command again."_s};
+    if (outcome != Outcome::Committed)
+        return Error{ErrorKind::StoreUnavailable,
+                     u"The account could not be removed completely. Run the command again."_s};
+    if (eraseRemovedAccounts(m_executor) != Outcome::Committed)
+        return Error{
+            ErrorKind::StoreUnavailable,
+            u"The account is removed, but the database files still contain its data. Run \"purge\"."_s};
+    return {};
+}
+
+Outcome AccountService::beginOrphanRemoval(qint64 actorId)
+{
+    // A Citus worker can commit a sign-up before the coordinator does, so the rows of a new account may seem
+    // to have no account. The insert waits for that transaction, and then does nothing.
+    const QString placeholder = u"orphan %1"_s.arg(actorId); // No username contains a space.
+    return m_executor.writeBlocking([&](Transaction &transaction) {
+        transaction.execute(
+            "INSERT INTO accounts (actor_id, account_id, username, username_key, display_name,"
+            " password_hash, created_at) VALUES (?, ?, ?, ?, '', '', ?) ON CONFLICT DO NOTHING",
+            {actorId, placeholder, placeholder, usernameKey(placeholder),
+             toEpochMilliseconds(m_clock.now())});
+        beginRemoval(transaction, placeholder);
+    });
 }
 
 Outcome AccountService::finishRemoval(qint64 actorId, const std::stop_token &stopToken)
@@ -455,12 +495,7 @@ Result<void> AccountService::updateAccount(const char *sql, const SqlValue &valu
 
 Result<QList<AccountSummary>> AccountService::summaries(const QString &username)
 {
-    QHash<qint64, qint64> storedBytes; // Read separately, because a Citus worker may be unavailable.
-    m_executor.readBlocking([&storedBytes](Transaction &transaction) {
-        for (Rows rows = transaction.execute("SELECT actor_id, stored_bytes FROM account_state");
-             rows.next();)
-            storedBytes.insert(rows.integer(0), rows.integer(1));
-    });
+    const QHash<qint64, qint64> storedBytes = readStoredBytes(m_executor.location());
     QList<AccountSummary> accounts;
     TRY(toResult(m_executor.readBlocking([&](Transaction &transaction) {
         accounts.clear(); // The transaction may be retried.

@@ -51,8 +51,10 @@ public:
     Result<QList<Credential>> changePassword(const QString &username, const QString &newPassword);
     /// Revokes the sessions of \p username, then deletes the account's data in short transactions, so that
     /// other writers are not delayed. If interrupted, the account cannot sign in until another call finishes
-    /// the removal.
+    /// the removal. Then calls eraseRemovedAccounts().
     Result<void> removeAccount(const QString &username);
+    /// Begins the removal of the rows of \p actorId, unless an account has this ID.
+    TransactionExecutor::Outcome beginOrphanRemoval(qint64 actorId);
     /// Deletes the data of \p actorId, whose removal has begun. Returns early if a stop is requested.
     TransactionExecutor::Outcome finishRemoval(qint64 actorId, const std::stop_token &stopToken = {});
     /// Sets the quota of \p username: 0 for no limit, or no value for ServiceOptions::quotaBytes.

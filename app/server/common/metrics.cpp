@@ -85,6 +85,8 @@ struct Metrics::Private
     Gauge &groupSize = gauge("storage_group_size", "Writes in the last transaction.");
     Gauge &outboxDepth = gauge("outbox_events", "Undelivered webhook events.");
     Gauge &outboxAge = gauge("outbox_oldest_seconds", "Age of the oldest undelivered webhook event.");
+    Gauge &snapshotFailing =
+        gauge("snapshot_failing", "1 if the last attempt to write the daily snapshot failed.");
 };
 
 Metrics::Metrics() : d(std::make_unique<Private>())
@@ -125,6 +127,8 @@ void Metrics::setOutboxStats(qint64 depth, std::chrono::duration<double> oldestA
     d->outboxDepth.Set(static_cast<double>(depth));
     d->outboxAge.Set(oldestAge.count());
 }
+
+void Metrics::setSnapshotFailing(bool isFailing) { d->snapshotFailing.Set(isFailing ? 1 : 0); }
 
 QByteArray Metrics::serialize(const LoadStats &load) const
 {

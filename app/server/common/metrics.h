@@ -32,6 +32,8 @@ public:
     void setConnectionCount(std::size_t count);
     /// Sets the number of undelivered webhook events and the age of the oldest.
     void setOutboxStats(qint64 depth, std::chrono::duration<double> oldestAge);
+    /// Sets whether the last attempt to write the daily snapshot has failed.
+    void setSnapshotFailing(bool isFailing);
 
     /// Returns all metrics in the Prometheus text format.
     QByteArray serialize(const LoadStats &load) const;

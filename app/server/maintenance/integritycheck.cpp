@@ -63,7 +63,7 @@ constexpr std::array integrityRules = {
         " WHERE o.operation_id IS NULL AND r.updated_at >"
         " coalesce((SELECT CAST(value AS BIGINT) FROM meta WHERE name = 'forgotten_until'), 0)"},
     IntegrityRule{
-        "Rows without an account: %1",
+        "Rows without an account (run \"purge\" to delete them): %1",
         "SELECT sum(n) FROM (SELECT actor_id, count(*) AS n FROM (SELECT actor_id FROM records"
         " UNION ALL SELECT actor_id FROM idempotency_records UNION ALL SELECT actor_id FROM collections)"
         " AS sharded GROUP BY actor_id"
@@ -112,9 +112,11 @@ qint64 countInvalidRecords(Transaction &transaction, const Schema &schema)
 
 } // namespace
 
-Result<QStringList> checkIntegrity(const QString &location, const Schema &schema)
+Result<QStringList> checkIntegrity(const QString &location, const Schema &schema,
+                                   const CancelCheck &isCanceled)
 {
     TRY_ASSIGN(const auto database, openReadOnly(location, RequiredSchema::Current));
+    database->setCancelCheck(isCanceled);
     const Error unreadable{ErrorKind::StoreUnavailable, u"Cannot read the database."_s};
     if (database->beginRead().has_value())
         return unreadable;

@@ -1,8 +1,12 @@
 #include "app/server/maintenance/retentionjob.h"
 
 #include "app/server/common/timerthread.h"
+#include "app/server/maintenance/distribution.h"
 #include "app/server/records/recordrepository.h"
+#include "app/server/storage/erasure.h"
 #include "sync/internal/testhooks/failpoint.h"
+
+#include <QSet>
 
 #include <condition_variable>
 
@@ -135,6 +139,15 @@ void purgeRange(Transaction &transaction, const Schema &schema, const OperationR
     records.addStoredBytes(storedBytesIn(transaction, range) - bytesBefore);
 }
 
+QSet<qint64> actorIdsIn(Transaction &transaction, const char *table)
+{
+    QSet<qint64> actorIds;
+    const QByteArray sql = QByteArray("SELECT DISTINCT actor_id FROM ") + table;
+    for (Rows rows = transaction.execute(sql.constData()); rows.next();)
+        actorIds.insert(rows.integer(0));
+    return actorIds;
+}
+
 } // namespace
 
 RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema,
@@ -150,7 +163,9 @@ RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema,
           while (m_removalRequested.wait(lock, stopToken,
                                          [this] { return std::exchange(m_isRemovalRequested, false); })) {
               lock.unlock();
-              processAccounts(AccountFilter::Removed, stopToken);
+              const auto startedAt = std::chrono::steady_clock::now();
+              finishRemovals(stopToken);
+              pauseBetweenBatches(startedAt, stopToken); // Each erasure blocks the other writers.
               lock.lock();
           }
       }),
@@ -171,15 +186,36 @@ void RetentionJob::requestRemovals()
     m_removalRequested.notify_one();
 }
 
+RetentionJob::Outcome RetentionJob::beginOrphanRemovals()
+{
+    QSet<qint64> actorIds;
+    Outcome outcome = m_executor.readBlocking([&actorIds](Transaction &transaction) {
+        actorIds = actorIdsIn(transaction, "sessions");
+        for (const char *table : distributedTables)
+            actorIds += actorIdsIn(transaction, table);
+        actorIds -= actorIdsIn(transaction, "accounts");
+    });
+    if (outcome != Outcome::Committed)
+        return outcome;
+    for (const qint64 actorId : std::as_const(actorIds))
+        outcome = std::max(outcome, m_accounts.beginOrphanRemoval(actorId));
+    return outcome;
+}
+
 RetentionJob::Outcome RetentionJob::run(const std::stop_token &stopToken)
 {
     const auto purgeSessions = [this](Transaction &transaction) {
         m_authenticator.sessions(transaction).purgeIdle();
     };
     // Committed is the lowest value.
-    return std::max({processAccounts(AccountFilter::Removed, stopToken),
-                     processAccounts(AccountFilter::Active, stopToken),
+    return std::max({finishRemovals(stopToken), processAccounts(AccountFilter::Active, stopToken),
                      m_executor.writeBlocking(purgeSessions)});
+}
+
+RetentionJob::Outcome RetentionJob::finishRemovals(const std::stop_token &stopToken)
+{
+    const Outcome outcome = processAccounts(AccountFilter::Removed, stopToken);
+    return std::max(outcome, eraseRemovedAccounts(m_executor, stopToken));
 }
 
 /// Continues after a failure, which may affect only one Citus worker.

@@ -27,12 +27,15 @@ public:
     TransactionExecutor::Outcome run() { return run({}); }
     /// Starts to delete the data of the accounts whose removal has begun. Does not block.
     void requestRemovals();
+    /// Begins the removal of all rows without an account, which run() finishes. Reads all Citus workers.
+    TransactionExecutor::Outcome beginOrphanRemovals();
 
 private:
     using Outcome = TransactionExecutor::Outcome;
     enum class AccountFilter { Active, Removed };
 
     Outcome run(const std::stop_token &stopToken);
+    Outcome finishRemovals(const std::stop_token &stopToken);
     Outcome processAccounts(AccountFilter filter, const std::stop_token &stopToken);
     Outcome purgeAccount(qint64 actorId, const std::stop_token &stopToken);
 

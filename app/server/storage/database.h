@@ -7,6 +7,7 @@
 
 #include <QDeadlineTimer>
 
+#include <functional>
 #include <memory>
 #include <span>
 
@@ -17,6 +18,9 @@ inline constexpr std::chrono::milliseconds statementTimeout(5000);
 
 /// Whether statementTimeout applies. Migrations and operator commands can take much longer.
 enum class TimeLimit { None, PerStatement };
+
+/// Returns true to cancel a long operation.
+using CancelCheck = std::function<bool()>;
 
 /// A database connection with a cache of prepared statements. Subclasses implement the differences between
 /// SQLite and PostgreSQL.
@@ -45,6 +49,10 @@ public:
 
     /// Sets the limit for later statements. The default is TimeLimit::None.
     void setTimeLimit(TimeLimit limit) { m_timeLimit = limit; }
+    /// Makes long SQLite statements call \p check regularly. If it returns true, the statement fails without
+    /// a log message. PostgreSQL ignores \p check.
+    void setCancelCheck(const CancelCheck &check) { m_cancelCheck = check; }
+    bool isCanceled() const { return m_cancelCheck && m_cancelCheck(); }
 
     /// Begins a transaction that reads from one snapshot.
     virtual std::optional<Failure> beginRead() = 0;
@@ -83,6 +91,7 @@ protected:
 private:
     const bool m_hasConcurrentWriters;
     TimeLimit m_timeLimit = TimeLimit::None;
+    CancelCheck m_cancelCheck;
 };
 
 } // namespace daybook::server

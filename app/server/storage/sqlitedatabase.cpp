@@ -74,7 +74,9 @@ class SqliteResultSet final : public ResultSet
 {
 public:
     explicit SqliteResultSet(Failure failure) : m_failure(failure) {}
-    explicit SqliteResultSet(sqlite3_stmt *statement) : m_statement(statement)
+    SqliteResultSet(const Database &database, sqlite3_stmt *statement)
+        : m_database(&database),
+          m_statement(statement)
     {
         step();
         m_hasAffectedRows = !m_failure && sqlite3_changes(sqlite3_db_handle(m_statement)) > 0;
@@ -104,10 +106,13 @@ private:
     {
         const int code = sqlite3_step(m_statement);
         m_hasRow = code == SQLITE_ROW;
-        if (!m_hasRow && code != SQLITE_DONE)
+        if (code == SQLITE_INTERRUPT && m_database->isCanceled())
+            m_failure = Failure::Unavailable;
+        else if (!m_hasRow && code != SQLITE_DONE)
             m_failure = classifySqliteError(sqlite3_db_handle(m_statement), code, sqlite3_sql(m_statement));
     }
 
+    const Database *m_database = nullptr;
     sqlite3_stmt *m_statement = nullptr;
     std::optional<Failure> m_failure;
     bool m_isBeforeFirstRow = true;
@@ -160,15 +165,16 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved);
     if (hasMoved != 0)
         return Error{ErrorKind::StoreBusy, u"The database file was replaced. Try again."_s};
-    sqlite3_progress_handler(connection, instructionsPerDeadlineCheck, isOverdue, database.get());
+    sqlite3_progress_handler(connection, instructionsPerDeadlineCheck, shouldInterrupt, database.get());
     return std::unique_ptr<Database>(std::move(database));
 }
 
-int SqliteDatabase::isOverdue(void *database)
+int SqliteDatabase::shouldInterrupt(void *database)
 {
     const auto *self = static_cast<const SqliteDatabase *>(database);
     // A slow COMMIT that has ended the transaction must not be reported as failed.
-    return self->m_deadline.hasExpired() && sqlite3_get_autocommit(self->m_connection) == 0;
+    const bool isOverdue = self->m_deadline.hasExpired() && sqlite3_get_autocommit(self->m_connection) == 0;
+    return isOverdue || self->isCanceled();
 }
 
 SqliteDatabase::~SqliteDatabase()
@@ -192,7 +198,7 @@ std::unique_ptr<ResultSet> SqliteDatabase::query(const char *sql, std::span<cons
         code = bindValue(statement, static_cast<int>(i) + 1, values[i]);
     if (code != SQLITE_OK)
         return std::make_unique<SqliteResultSet>(classifySqliteError(m_connection, code, sql));
-    return std::make_unique<SqliteResultSet>(statement);
+    return std::make_unique<SqliteResultSet>(*this, statement);
 }
 
 std::optional<int> SqliteDatabase::schemaVersion()

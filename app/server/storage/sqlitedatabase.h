@@ -32,7 +32,7 @@ private:
     SqliteDatabase() : Database(Writers::Single) {}
 
     /// The progress handler. Returns 1 to interrupt the current statement of \p database.
-    static int isOverdue(void *database);
+    static int shouldInterrupt(void *database);
 
     sqlite3 *m_connection = nullptr;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever}; ///< of the latest statement

@@ -94,6 +94,38 @@ private Q_SLOTS:
         QCOMPARE(response.get().status, 503);
     }
 
+    /// The view behaves like a table on a Citus worker that hangs.
+    void listCommandsDoNotWaitForUsage()
+    {
+        const QString url = m_primary.createDatabase();
+        const ServerProcess server(url);
+        QVERIFY(server.addAccount(u"ann"_s, u"a long password"_s));
+        QVERIFY(Database::open(url).value()->run(
+            "ALTER TABLE account_state RENAME TO hidden;"
+            " CREATE VIEW account_state AS SELECT hidden.* FROM hidden, pg_sleep(600)"));
+        QCOMPARE(server.run({u"session"_s, u"list"_s}), 0);
+        QByteArray output;
+        QCOMPARE(server.run({u"account"_s, u"list"_s}, {}, &output), 0);
+        QVERIFY(output.contains("ann"));
+    }
+
+    /// A Citus worker can commit a sign-up before the coordinator does.
+    void purgeKeepsRowsOfUncommittedAccount()
+    {
+        ServiceFixture fixture;
+        const QString url = fixture.options.databaseLocation = m_primary.createDatabase();
+        fixture.start();
+        QCOMPARE(fixture.send(makeRequest(create("k1", "1"), signUp(fixture, u"ann"_s))).status, 201);
+        const auto coordinator = Database::open(url).value();
+        QVERIFY(coordinator->run("CREATE TEMP TABLE saved AS TABLE accounts; DELETE FROM accounts"));
+        QVERIFY(coordinator->run("BEGIN; INSERT INTO accounts TABLE saved"));
+        QVERIFY(!fixture.service().purge(PurgeScope::WithOrphanedRows)); // The lock times out.
+        QVERIFY(coordinator->run("COMMIT"));
+        QVERIFY(fixture.service().purge(PurgeScope::WithOrphanedRows));
+        QCOMPARE(fixture.records().size(), std::size_t(1));
+        QCOMPARE(fixture.service().checkIntegrity().value(), QStringList());
+    }
+
     void migrationWaitsUntilTerminated()
     {
         const QString url = m_primary.createDatabase();

@@ -49,6 +49,7 @@ private Q_SLOTS:
         QCOMPARE(options->http.port, quint16(8640));
         QVERIFY(!options->service.registrationOpen);
         QVERIFY(!options->allowPlainHttp);
+        QCOMPARE(options->snapshots.count, 30);
         QVERIFY(options->service.responseRetention == 30 * 24h);
         QVERIFY(options->service.tombstoneRetention == 400 * 24h);
     }
@@ -92,7 +93,7 @@ private Q_SLOTS:
             commandLine(
                 QStringLiteral("serve --database sqlite:///a/b#c.db --listen [::]:0 --registration open "
                                "--response-retention 90m --tombstone-retention 2h --requests-per-minute 600 "
-                               "--allow-plain-http --allow-private-webhooks "
+                               "--allow-plain-http --allow-private-webhooks --snapshots 0 "
                                "--trusted-proxy ::1,172.16.0.0/12,fd00::/8 "
                                "--allowed-origins https://A.example:443/,http://localhost:3000")),
             environment());
@@ -104,6 +105,7 @@ private Q_SLOTS:
         QVERIFY(options->service.responseRetention == 90min);
         QVERIFY(options->service.tombstoneRetention == 2h);
         QCOMPARE(options->service.requestsPerMinute, 600);
+        QCOMPARE(options->snapshots.count, 0);
         QVERIFY(options->allowPlainHttp);
         QVERIFY(options->service.webhooks.allowPrivate);
         const auto isTrusted = [&options](const char *address) {
@@ -290,6 +292,7 @@ private Q_SLOTS:
         row("serve --tombstone-retention -1d", "30d");
         row("serve --tombstone-retention 100000d", "99999");
         row("serve --response-retention 2d --tombstone-retention 1d", "--tombstone-retention");
+        row("serve --snapshots -1", "no snapshots");
         row("serve --log-level loud", "warning");
         row("serve --tls-cert x", "--tls-key");
         row("serve --tls-key x", "--tls-cert");

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void purgesMultipleBatches();
     void runsPeriodically();
     void accountRemovalDeletesAllRows();
+    void deletesOrphanedRowsOnlyOnRequest();
 
 private:
     /// Advances the clock, runs the retention job and signs in again, because the access token has expired.
@@ -301,6 +302,24 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
                        " (SELECT count(*) FROM webhooks), (SELECT count(*) FROM outbox),"
                        " (SELECT count(*) FROM collections)");
     QCOMPARE(m_service->querySql(remainingRows), QStringLiteral("1 1 1 1 1"));
+}
+
+void TestRetentionJob::deletesOrphanedRowsOnlyOnRequest()
+{
+    Service &service = m_service->service();
+    m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
+                         create("k1", "2").by(Bob).expect(201, "\"1\"", "false")});
+    m_service->executeSql(QStringLiteral("DELETE FROM accounts WHERE username = 'bob'"));
+    QVERIFY(service.purge());
+    QCOMPARE(service.checkIntegrity().value().filter(QStringLiteral("\"purge\"")).size(), 1);
+
+    QVERIFY(service.purge(PurgeScope::WithOrphanedRows));
+    QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1000"));
+    for (const char *table :
+         {"accounts", "account_state", "sessions", "records", "idempotency_records", "history"})
+        QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(DISTINCT actor_id) FROM ") +
+                                     QLatin1StringView(table)),
+                 QStringLiteral("1"));
 }
 
 DAYBOOK_TEST(TestRetentionJob)
