@@ -39,7 +39,8 @@ private Q_SLOTS:
         QVERIFY(reader->run("BEGIN") && reader->run("SELECT count(*) FROM records"));
         QCOMPARE(run(u"account remove --yes --username ann"_s), 1);
         QVERIFY(reader->run("COMMIT"));
-        QCOMPARE(run(u"purge"_s), 0);
+        // The command does not use the clock of the fixture.
+        QCOMPARE(run(u"purge --session-idle-timeout 99999d"_s), 0);
         verifyOnlyBobRemains();
     }
 
