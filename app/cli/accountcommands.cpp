@@ -6,6 +6,7 @@
 #include "models/tracker/trackerlist.h"
 #include "sync/internal/text.h"
 
+#include <DaybookSync/Revocation>
 #include <DaybookSync/ServerAddress>
 
 namespace daybook {
@@ -35,33 +36,56 @@ void printCredentials(Console &console, const QString &jsonKey, const QList<Cred
     console.printResult({{jsonKey, array}}, text);
 }
 
-/// Prints the result of a sign-out or a password change, followed by the state of the \p affected tokens.
-/// Lists the tokens again, because the server decides which of them it revokes.
-void printWithAffectedTokens(const CommandContext &context, QJsonObject json, QString text,
-                             const QList<Credential> &affected)
+/// Returns the devices, phones and API tokens of the account.
+Result<QList<Credential>> requestCredentials(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
+    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
+    return devices + tokens;
+}
+
+/// Returns a line about a phone or an API token that a sign-out or a password change has affected.
+QString affectedCredentialLine(const Credential &credential, bool isValid)
+{
+    const QString name = toSingleLine(credential.name);
+    const QString id = toSingleLine(credential.id);
+    if (credential.isApiToken() && isValid)
+        return u"The API token '%1' is still valid. To revoke it, run 'daybook-cli token revoke %2'.\n"_s.arg(
+            name, id);
+    if (credential.isApiToken())
+        return u"Revoked the API token '%1'.\n"_s.arg(name);
+    if (isValid)
+        return u"The phone '%1' is still signed in. Run 'daybook-cli device sign-out %2'.\n"_s.arg(name, id);
+    return u"Signed out the phone '%1'. It keeps its unsent entries until you add it again.\n"_s.arg(name);
+}
+
+/// Prints the result of a sign-out or a password change, followed by the state of the \p affected phones and
+/// tokens. Lists the credentials again, because the server decides which of them it revokes.
+void printWithAffectedCredentials(const CommandContext &context, QJsonObject json, QString text,
+                                  const AffectedCredentials &affected)
 {
     Console &console = context.console;
-    const auto valid = responseOf(context.management.apiTokens());
+    const auto valid = requestCredentials(context);
     if (!valid) {
-        console.printWarning(
-            u"Cannot check which API tokens are still valid. Run 'daybook-cli token list'."_s);
+        console.printWarning(u"Cannot check which phones and API tokens are still valid. Run "
+                             "'daybook-cli device list' and 'daybook-cli token list'."_s);
         return console.printResult(json, text);
     }
-    QJsonArray revoked;
-    QJsonArray kept;
-    for (const Credential &token : affected) {
-        const QString name = toSingleLine(token.name);
-        if (std::ranges::find(*valid, token.id, &Credential::id) == valid->end()) {
-            revoked.append(toJson(token));
-            text += u"Revoked the API token '%1'.\n"_s.arg(name);
-        } else {
-            kept.append(toJson(token));
-            text += u"The API token '%1' is still valid. To revoke it, run 'daybook-cli token revoke %2'.\n"_s
-                        .arg(name, toSingleLine(token.id));
-        }
+    QJsonArray revokedTokens;
+    QJsonArray keptTokens;
+    QJsonArray revokedPhones;
+    for (const QList<Credential> all = affected.revoked + affected.exposed;
+         const Credential &credential : all) {
+        const bool isValid = std::ranges::find(*valid, credential.id, &Credential::id) != valid->end();
+        text += affectedCredentialLine(credential, isValid);
+        if (credential.isApiToken())
+            (isValid ? keptTokens : revokedTokens).append(toJson(credential));
+        else if (!isValid)
+            revokedPhones.append(toJson(credential));
     }
-    json[u"revokedTokens"_s] = revoked;
-    json[u"keptTokens"_s] = kept;
+    json[u"revokedTokens"_s] = revokedTokens;
+    json[u"keptTokens"_s] = keptTokens;
+    json[u"revokedPhones"_s] = revokedPhones;
     console.printResult(json, text);
 }
 
@@ -76,8 +100,7 @@ Result<ExitCode> runPassword(const CommandContext &context)
         return Error{ErrorKind::InvalidArgument,
                      u"No new password was given. Write it to standard input as the second line."_s};
     TRY(newPassword);
-    TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
-    TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
+    TRY_ASSIGN(const auto credentials, requestCredentials(context));
     const auto changed = responseOf(context.management.changePassword(currentPassword, *newPassword));
     if (!changed && changed.error().code == "INVALID_CREDENTIALS"_L1) // The session is still valid.
         return Error{ErrorKind::Rejected,
@@ -85,9 +108,9 @@ Result<ExitCode> runPassword(const CommandContext &context)
                      "administrator to reset it."_s,
                      changed.error().code};
     TRY(changed);
-    printWithAffectedTokens(context, {{u"username"_s, account.username}},
-                            u"Changed the password. All other devices were signed out.\n"_s,
-                            tokensAffectedByPasswordChange(devices + tokens));
+    printWithAffectedCredentials(context, {{u"username"_s, account.username}},
+                                 u"Changed the password. All other devices were signed out.\n"_s,
+                                 affectedByPasswordChange(credentials));
     return ExitCode::Success;
 }
 
@@ -97,8 +120,8 @@ void addPasswordCommand(Command parent)
         .addCommand("password", "Change the password", {"< passwords.txt"},
                     "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
                     "current and the new password from standard input, one per line. All other\n"
-                    "devices are signed out, and read-only API tokens from other devices are revoked.\n"
-                    "Add-only tokens stay valid.")
+                    "devices and all phones are signed out, and read-only API tokens from other\n"
+                    "devices are revoked. Add-only tokens stay valid.")
         .setHandler(runPassword);
 }
 
@@ -124,12 +147,10 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
     TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
     TRY(responseOf(context.management.signOutDevice(id)));
     const QString deviceName = device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name));
-    QList<Credential> affected;
-    if (device->scope != AccessScope::Phone)
-        affected = tokensAffectedBySignOut(tokens, id);
-    printWithAffectedTokens(context, toJson(*device),
-                            u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(deviceName),
-                            affected);
+    printWithAffectedCredentials(
+        context, toJson(*device),
+        u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(deviceName),
+        affectedBySignOut(devices + tokens, id));
     return ExitCode::Success;
 }
 
@@ -137,8 +158,9 @@ void addDeviceSignOutCommand(Command parent)
 {
     const Command command =
         parent.addCommand("sign-out", "Sign out another device", {"5d1c0e7a9b3f2468"},
-                          "The device stops syncing, but keeps its entries. The read-only API tokens that\n"
-                          "it may have created are revoked. Add-only tokens stay valid.");
+                          "The device stops syncing, but keeps its entries. The phones that it has added\n"
+                          "are signed out too, and keep their unsent entries. Its read-only API tokens are\n"
+                          "revoked. Add-only tokens stay valid.");
     QString &id = command.setHandler(runDeviceSignOut);
     command.addOption("ID", "", "An id from 'device list'", id, parseNonEmpty).required();
 }

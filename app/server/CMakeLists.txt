@@ -20,10 +20,12 @@ add_library(daybook_server_core STATIC
   auth/accounthistory.cpp auth/accounthistory.h
   auth/accountservice.cpp auth/accountservice.h
   auth/authenticator.cpp auth/authenticator.h
+  auth/credentialrepository.cpp auth/credentialrepository.h
   auth/invitationrepository.cpp auth/invitationrepository.h
   auth/passwordworker.cpp auth/passwordworker.h
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h
+  auth/storedcredential.h
   common/compression.cpp common/compression.h
   common/crypto.cpp common/crypto.h
   common/metrics.cpp common/metrics.h

@@ -30,6 +30,38 @@ QString quotaText(std::optional<qint64> bytes)
     return *bytes > 0 ? sizeText(*bytes) : u"none"_s;
 }
 
+QString cellText(const QString &text) { return text.isEmpty() ? u"-"_s : text; }
+
+/// The names of a CredentialKind.
+struct KindNames
+{
+    QString cell; ///< in the column KIND
+    QString noun; ///< in a sentence
+};
+
+KindNames namesOf(CredentialKind kind)
+{
+    switch (kind) {
+    case CredentialKind::Device: return {u"device"_s, u"device"_s};
+    case CredentialKind::Phone: return {u"phone"_s, u"phone"_s};
+    case CredentialKind::ReadOnlyToken: return {u"read"_s, u"read-only token"_s};
+    case CredentialKind::AddOnlyToken: return {u"add"_s, u"add-only token"_s};
+    case CredentialKind::PairingLink: return {u"pairing"_s, u"pairing link"_s};
+    case CredentialKind::ResetLink: return {u"reset"_s, u"reset link"_s};
+    case CredentialKind::Invitation: return {u"invitation"_s, u"invitation"_s};
+    }
+    return {};
+}
+
+/// Returns the kind of \p credential, followed by its name or, without one, its ID.
+QString describeCredential(const StoredCredential &credential)
+{
+    const QString noun = namesOf(credential.kind).noun;
+    if (credential.name.isEmpty())
+        return noun + u' ' + credential.id;
+    return u"%1 '%2'"_s.arg(noun, escapeControlCharacters(toSingleLine(credential.name)));
+}
+
 /// Aligns the cells of \p rows in columns. Escapes control characters, because users choose the names.
 QStringList alignColumns(QList<QStringList> rows)
 {
@@ -68,28 +100,28 @@ QStringList accountTable(const QList<AccountSummary> &accounts)
     return alignColumns(rows);
 }
 
-QStringList sessionTable(const QList<AccountSummary> &accounts)
+QStringList credentialTable(const QList<StoredCredential> &credentials)
 {
-    QList<QStringList> rows = {{u"ID"_s, u"USERNAME"_s, u"SCOPE"_s, u"CREATED"_s, u"LAST-USED"_s, u"NAME"_s}};
-    for (const AccountSummary &summary : accounts)
-        for (const Credential &credential : summary.credentials)
-            rows.append({credential.id, summary.account.username, accessScopeName(credential.scope),
-                         timeText(credential.createdAt), timeText(credential.lastUsedAt), credential.name});
+    QList<QStringList> rows = {{u"ID"_s, u"USERNAME"_s, u"KIND"_s, u"CREATED"_s, u"CREATED-BY"_s,
+                                u"LAST-USED"_s, u"EXPIRES"_s, u"NAME"_s}};
+    for (const StoredCredential &credential : credentials)
+        rows.append({credential.id, cellText(credential.username), namesOf(credential.kind).cell,
+                     timeText(credential.createdAt), cellText(credential.deviceId),
+                     timeText(credential.lastUsedAt), timeText(credential.expiresAt), credential.name});
     return alignColumns(rows);
 }
 
-QStringList affectedTokenLines(const QList<Credential> &tokens)
+QStringList revocationLines(const RevocationReport &report)
 {
     QStringList lines;
-    for (const Credential &token : tokens) {
-        const QString name = escapeControlCharacters(toSingleLine(token.name));
-        if (token.scope == AccessScope::ReadOnly)
-            lines.append(u"Revoked the read-only token '%1'."_s.arg(name));
-        else
-            lines.append(
-                u"The add-only token '%1' is still valid. To revoke it, use \"session revoke %2\"."_s.arg(
-                    name, token.id));
+    for (const StoredCredential &credential : report.revoked) {
+        lines += u"Revoked the %1."_s.arg(describeCredential(credential));
+        if (credential.kind == CredentialKind::Phone)
+            lines.last() += " It keeps its unsent entries, and can be added again."_L1;
     }
+    for (const StoredCredential &credential : report.exposed)
+        lines += u"The %1 is still valid. To revoke it, use \"session revoke %2\"."_s.arg(
+            describeCredential(credential), credential.id);
     return lines;
 }
 

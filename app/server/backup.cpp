@@ -138,7 +138,7 @@ Result<QStringList> prepareForServing(const ServiceOptions &options, const Clock
     TRY_ASSIGN(auto service, Service::open(options, clock));
     TRY_ASSIGN(const QStringList violations, service->checkIntegrity());
     TRY(service->beginEpoch());
-    TRY(service->accounts().revokeAllCredentials()); // Some of them may have been revoked since the backup.
+    TRY(service->accounts().revokeRestoredCredentials());
     service.reset(); // Closing the last connection moves the write-ahead log into the database file.
     if (QFileInfo(options.databaseLocation + "-wal"_L1).size() > 0)
         return backupError(u"Cannot write the database. Check the free disk space."_s);

@@ -321,11 +321,11 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
             return fail(GeneralFailure, added.error());
         std::printf("Added the account %s.\n", qPrintable(options.username));
     } else {
-        const auto tokens = (*service)->changePassword(options.username, *password);
-        if (!tokens)
-            return fail(GeneralFailure, tokens.error());
+        const auto revocation = (*service)->changePassword(options.username, *password);
+        if (!revocation)
+            return fail(GeneralFailure, revocation.error());
         std::printf("Changed the password of %s.\n", qPrintable(options.username));
-        report(affectedTokenLines(*tokens));
+        report(revocationLines(*revocation));
     }
     const QString shownLocation = withoutPassword(location);
     if (isNewDatabase)
@@ -381,10 +381,15 @@ int manageAccounts(const ServerOptions &options, const Clock &clock)
                       "Disabled the account. Its devices keep their unsent changes.");
     if (options.command == EnableAccount)
         return report(accounts.setDisabled(options.username, false), "Enabled the account.");
+    if (options.command == ListSessions) {
+        const auto credentials = accounts.credentials(options.username);
+        return credentials ? report(credentialTable(*credentials))
+                           : fail(GeneralFailure, credentials.error());
+    }
     const auto summaries = accounts.summaries(options.username);
     if (!summaries)
         return fail(GeneralFailure, summaries.error());
-    return report(options.command == ListAccounts ? accountTable(*summaries) : sessionTable(*summaries));
+    return report(accountTable(*summaries));
 }
 
 int revokeSessions(const ServerOptions &options, const Clock &clock)
@@ -394,16 +399,13 @@ int revokeSessions(const ServerOptions &options, const Clock &clock)
         return fail(GeneralFailure, service.error());
     AccountService &accounts = (*service)->accounts();
     if (!options.sessionId.isEmpty()) {
-        const auto tokens = accounts.revokeCredential(options.sessionId);
-        if (!tokens)
-            return fail(GeneralFailure, tokens.error());
-        std::puts("Revoked the session.");
-        return report(affectedTokenLines(*tokens));
+        const auto revocation = accounts.revokeCredential(options.sessionId);
+        return revocation ? report(revocationLines(*revocation)) : fail(GeneralFailure, revocation.error());
     }
     const auto count = accounts.revokeAllCredentials(options.username);
     if (!count)
         return fail(GeneralFailure, count.error());
-    std::printf("Revoked %d %s.\n", *count, *count == 1 ? "session" : "sessions");
+    std::printf("Revoked %d %s.\n", *count, *count == 1 ? "credential" : "credentials");
     return Success;
 }
 

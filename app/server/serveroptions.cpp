@@ -297,7 +297,8 @@ const QList<CommandSpec> commands = {
      "Print a link to sign up or reset a password",
      {u"username"_s, u"expires"_s, u"home"_s, u"listen"_s, u"public-url"_s},
      "The link works once, even if registration is closed. With --username, it sets\n"
-     "a new password for that account instead of creating an account.\n\n"
+     "a new password for that account instead of creating an account, and the\n"
+     "earlier reset link of that account stops working.\n\n"
      "Examples:\n  daybook-server invite --home\n  daybook-server invite --username ana --expires 1h"},
     {Command::PrintLink,
      nullptr,
@@ -360,16 +361,17 @@ const QList<CommandSpec> commands = {
     {Command::ListSessions,
      "session",
      "list",
-     "List signed-in devices and API tokens",
+     "List devices, phones, tokens and unused links",
      {u"username"_s},
-     "Without --username, lists the sessions of all accounts.\n\n"
+     "Without --username, lists those of all accounts, and the invitations.\n\n"
      "Example:\n  daybook-server session list --username ana"},
     {Command::RevokeSessions,
      "session",
      "revoke",
-     "Sign out devices and revoke API tokens",
+     "Revoke devices, phones, tokens or links",
      {u"username"_s, u"all"_s},
-     "Give an ID, --username or --all. Devices keep their entries and unsent changes.\n\n"
+     "Give an ID, --username or --all. Revoking a device also revokes its phones and\n"
+     "read-only API tokens. Devices and phones keep their unsent changes.\n\n"
      "Examples:\n  daybook-server session revoke 5f3a9c01d2e47b68\n"
      "  daybook-server session revoke --username ana"},
     {Command::AddWebhook,
@@ -484,7 +486,7 @@ void describeCommandLine(CLI::App &app)
     for (const OptionSpec &spec : commandOptions)
         addOption(app, spec, "Account options");
     app.add_subcommand("account", "Manage accounts: add, passwd, remove, list,\nquota, disable, enable");
-    app.add_subcommand("session", "Manage devices and API tokens: list, revoke");
+    app.add_subcommand("session", "Manage devices, tokens and links: list, revoke");
     app.add_subcommand("webhook", "Manage webhooks: add, list, remove");
 
     for (const CommandSpec &command : commands) {

@@ -32,8 +32,8 @@ public:
     /// Manages the current account of \p accounts, for a program that does not sync.
     explicit AccountManagement(AccountManager &accounts, QObject *parent = nullptr);
 
-    /// Changes the password. The server signs out all other devices, and revokes the read-only tokens among
-    /// tokensAffectedByPasswordChange().
+    /// Changes the password. The server signs out all other devices and all phones, and revokes some API
+    /// tokens; see "Revocation" in protocol.md.
     QFuture<AccountResult<void>> changePassword(const QString &currentPassword, const QString &newPassword);
     /// Permanently deletes the account and its records on the server, and ends all of its sessions. Changes
     /// no local data; call Database::signOut() afterward. A retry after a lost response fails with
@@ -42,8 +42,8 @@ public:
 
     /// Lists the signed-in devices and the paired phones, most recently used first.
     QFuture<AccountResult<QList<Credential>>> devices();
-    /// Ends the session \p id of another device. The server also revokes the read-only tokens among
-    /// tokensAffectedBySignOut(). Fails with NotFound if the account has no such session.
+    /// Ends the session \p id of another device or a phone. The server also revokes the phones and read-only
+    /// tokens with that Credential::deviceId. Fails with NotFound if the account has no such session.
     QFuture<AccountResult<void>> signOutDevice(const QString &id);
     /// Requests a code for the phone \p name. \p grants select the data that the phone may add; see "Phones"
     /// in protocol.md.

@@ -168,7 +168,7 @@ private Q_SLOTS:
         if (isPasswordChange) {
             driver().trigger("changePasswordAction");
             const auto *dialog = driver().dialog<ChangePasswordDialog>();
-            WAIT_VERIFY(childNamed<QLabel>(*dialog, "tokenNotice")->text().contains(u"Spy"));
+            WAIT_VERIFY(childNamed<QLabel>(*dialog, "revocationNotice")->text().contains(u"Spy"));
             childNamed<QLineEdit>(*dialog, "currentPasswordEdit")->setText(password);
             for (const char *name : {"newPasswordEdit", "confirmationEdit"})
                 childNamed<QLineEdit>(*dialog, name)->setText(u"a new password"_s);

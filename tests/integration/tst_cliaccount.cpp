@@ -51,14 +51,14 @@ private Q_SLOTS:
         QVERIFY2(remaining.count('\n') == 1 && remaining.contains("[this device]"), remaining);
     }
 
-    void reportsTokensOfLostDevice_data()
+    void reportsCredentialsOfLostDevice_data()
     {
         QTest::addColumn<QByteArray>("command");
         QTest::newRow("password") << "password --json"_ba;
         QTest::newRow("sign-out") << "device sign-out DEVICE --json"_ba;
     }
 
-    void reportsTokensOfLostDevice()
+    void reportsCredentialsOfLostDevice()
     {
         QFETCH(QByteArray, command);
         const Installation laptop(m_system->path(u"laptop"_s));
@@ -67,6 +67,13 @@ private Q_SLOTS:
         const ProcessResult sensor = laptop.runCli(u"token create Sensor --scope add"_s.split(u' '));
         const QJsonValue listed = cli("token list --json").json().value("tokens"_L1)[0];
         const ProcessResult own = cli("token create Own --scope read");
+        const QJsonObject pairing =
+            laptop.runCli(u"device add-phone --name Kitchen --json"_s.split(u' ')).json();
+        const QByteArray body = "{\"code\":\"" + stringField(pairing, "code").toLatin1() + "\",\"nonce\":\"" +
+                                QByteArray(32, 'n') + "\"}";
+        QCOMPARE(httpStatus("curl " + m_system->server.url().toEncoded() + "/v1/phone/session --json '" +
+                            body + '\''),
+                 201);
 
         command.replace("DEVICE", stringField(listed, "deviceId").toLatin1());
         const QJsonObject result = cli(command, "a long password\na new password\n").json();
@@ -74,6 +81,7 @@ private Q_SLOTS:
         QCOMPARE(runPrintedCommand(sensor), 201);
         QCOMPARE(runPrintedCommand(own), 200);
         QCOMPARE(stringField(result.value("revokedTokens"_L1)[0], "name"), u"Reader"_s);
+        QCOMPARE(stringField(result.value("revokedPhones"_L1)[0], "name"), u"Kitchen"_s);
         const QJsonArray kept = result.value("keptTokens"_L1).toArray();
         QCOMPARE(kept.size(), 1);
         QCOMPARE(stringField(kept[0], "name"), u"Sensor"_s);
@@ -174,9 +182,15 @@ private:
     static int runPrintedCommand(const ProcessResult &created)
     {
         const QByteArray command = created.errorOutput.mid(created.errorOutput.indexOf("curl ")).trimmed();
+        return httpStatus("TOKEN=" + created.output + command);
+    }
+
+    /// Runs the curl \p command in a shell, and returns the status of the response.
+    static int httpStatus(const QByteArray &command)
+    {
         ChildProcess shell;
-        shell.start(u"sh"_s, {u"-c"_s, QString::fromUtf8("TOKEN=" + created.output + command +
-                                                         " --noproxy '*' -o /dev/null -w '%{http_code}'")});
+        shell.start(u"sh"_s,
+                    {u"-c"_s, QString::fromUtf8(command + " --noproxy '*' -o /dev/null -w '%{http_code}'")});
         return shell.waitForFinished(testTimeoutMs) ? shell.readAllStandardOutput().toInt() : 0;
     }
 

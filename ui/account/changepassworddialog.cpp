@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
     : QDialog(parent),
-      m_tokenNotice(createWrappingLabel()),
+      m_revocationNotice(createWrappingLabel()),
       m_message(new InlineMessage(this))
 {
     setWindowTitle(tr("Change Password"));
@@ -42,8 +42,8 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
                      "in again. Read-only API tokens from other devices will be revoked."));
     hint->setForegroundRole(QPalette::PlaceholderText);
     grid->addWidget(hint, 6, 0, 1, 2);
-    m_tokenNotice->setObjectName(u"tokenNotice"_s);
-    grid->addWidget(m_tokenNotice, 7, 0, 1, 2);
+    m_revocationNotice->setObjectName(u"revocationNotice"_s);
+    grid->addWidget(m_revocationNotice, 7, 0, 1, 2);
     grid->setRowStretch(7, 1);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
@@ -68,9 +68,9 @@ void ChangePasswordDialog::showError(const FormError &error)
         edit->selectAll();
 }
 
-void ChangePasswordDialog::setTokenNotice(const QString &text)
+void ChangePasswordDialog::setRevocationNotice(const QString &text)
 {
-    m_tokenNotice->setText(text);
+    m_revocationNotice->setText(text);
     growToFit(*this);
 }
 

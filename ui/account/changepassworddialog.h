@@ -21,8 +21,8 @@ public:
 
     /// Ends the busy state and shows \p error.
     void showError(const FormError &error);
-    /// Shows \p text, which names the API tokens that the change will revoke. It may be empty.
-    void setTokenNotice(const QString &text);
+    /// Shows \p text, which names the phones and API tokens that the change will revoke. It may be empty.
+    void setRevocationNotice(const QString &text);
 
 Q_SIGNALS:
     void changeRequested(const QString &currentPassword, const QString &newPassword);
@@ -34,7 +34,7 @@ private:
     QLineEdit *m_currentEdit = nullptr;
     QLineEdit *m_newEdit = nullptr;
     QLineEdit *m_confirmationEdit = nullptr;
-    QLabel *m_tokenNotice;
+    QLabel *m_revocationNotice;
     InlineMessage *m_message;
     QPushButton *m_submitButton = nullptr;
 };

@@ -5,6 +5,8 @@
 #include "sync/internal/widgets/treerows.h"
 #include "sync/internal/widgets/widgetutils.h"
 
+#include <DaybookSync/Revocation>
+
 #include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QHeaderView>
@@ -31,11 +33,11 @@ QString credentialName(const QString &storedName)
     return name.isEmpty() ? CredentialsDialog::tr("Unnamed device") : name;
 }
 
-QString quotedTokenNames(const QList<Credential> &tokens)
+QString quotedNames(const QList<Credential> &credentials)
 {
     QStringList names;
-    for (const Credential &token : tokens)
-        names << u"“%1”"_s.arg(credentialName(token.name));
+    for (const Credential &credential : credentials)
+        names << u"“%1”"_s.arg(credentialName(credential.name));
     return names.join(", "_L1);
 }
 
@@ -153,7 +155,7 @@ void CredentialsDialog::setCredentials(const QList<Credential> &devices, const Q
 {
     fillList(m_deviceList, devices);
     fillList(m_tokenList, tokens);
-    m_tokens = tokens;
+    m_credentials = devices + tokens;
     m_isLoaded = true;
     setBusy(false);
 }
@@ -187,7 +189,7 @@ void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &cre
         const QString name = credentialName(credential.name);
         QStringList texts{credential.isCurrent ? tr("%1 (this device)").arg(name) : name};
         if (credential.scope == AccessScope::Phone)
-            texts.first() = tr("%1 (only adds entries)").arg(name);
+            texts.first() = tr("%1 (phone, added on %2)").arg(name, credentialName(credential.deviceName));
         if (credential.isApiToken()) {
             const bool isAddOnly = credential.scope == AccessScope::AddOnly;
             const bool hasDevice = !credential.deviceId.isEmpty();
@@ -229,8 +231,8 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
     else
         box->setInformativeText(
             tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
-    if (const QString notice = tokenRevocationNotice(tokensAffectedBySignOut(m_tokens, credential.id));
-        credential.scope == AccessScope::Device && !notice.isEmpty())
+    if (const QString notice = revocationNotice(affectedBySignOut(m_credentials, credential.id).revoked);
+        !notice.isEmpty())
         box->setInformativeText(box->informativeText() + "\n\n"_L1 + notice);
     disableRichText(*box);
     connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, this,
@@ -268,15 +270,23 @@ void CredentialsDialog::updateButtons()
     m_refreshButton->setEnabled(!m_isBusy);
 }
 
-QString tokenRevocationNotice(const QList<Credential> &affectedTokens)
+QString revocationNotice(const QList<Credential> &revoked)
 {
-    QList<Credential> tokens = affectedTokens;
-    tokens.removeIf([](const Credential &token) { return token.scope != AccessScope::ReadOnly; });
-    if (tokens.isEmpty())
-        return {};
-    return CredentialsDialog::tr("%n read-only API token(s) will be revoked: %1.", nullptr,
-                                 static_cast<int>(tokens.size()))
-        .arg(quotedTokenNames(tokens));
+    QList<Credential> phones;
+    QList<Credential> tokens;
+    for (const Credential &credential : revoked)
+        (credential.isApiToken() ? tokens : phones).append(credential);
+    QStringList paragraphs;
+    if (!phones.isEmpty())
+        paragraphs += CredentialsDialog::tr("%n phone(s) will be signed out: %1. A phone keeps its unsent "
+                                            "entries, and sends them after you add it again.",
+                                            nullptr, static_cast<int>(phones.size()))
+                          .arg(quotedNames(phones));
+    if (!tokens.isEmpty())
+        paragraphs += CredentialsDialog::tr("%n read-only API token(s) will be revoked: %1.", nullptr,
+                                            static_cast<int>(tokens.size()))
+                          .arg(quotedNames(tokens));
+    return paragraphs.join("\n\n"_L1);
 }
 
 QMessageBox *openTokenRevocationOffer(const QList<Credential> &tokens, const std::function<void()> &revoke,
@@ -286,7 +296,7 @@ QMessageBox *openTokenRevocationOffer(const QList<Credential> &tokens, const std
         CredentialsDialog::tr("A signed-out device may know %n API token(s): %1. Revoke them too?", nullptr,
                               static_cast<int>(tokens.size()));
     auto *box = new QMessageBox(QMessageBox::Question, CredentialsDialog::tr("Revoke Tokens"),
-                                question.arg(quotedTokenNames(tokens)), QMessageBox::NoButton, parent);
+                                question.arg(quotedNames(tokens)), QMessageBox::NoButton, parent);
     box->setObjectName(u"tokenRevocationOffer"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setInformativeText(CredentialsDialog::tr(

@@ -54,14 +54,14 @@ private:
     InlineMessage *m_message;
     QTreeWidget *m_deviceList = nullptr;
     QTreeWidget *m_tokenList = nullptr;
-    QList<Credential> m_tokens;
+    QList<Credential> m_credentials; ///< the rows of both lists
     bool m_isBusy = false;
     bool m_isLoaded = false; ///< The lists have been loaded at least once.
 };
 
-/// Returns a sentence that announces the revocation of the read-only tokens among \p affectedTokens, or an
-/// empty string if there are none.
-QString tokenRevocationNotice(const QList<Credential> &affectedTokens);
+/// Returns the paragraphs that announce the revocation of the phones and read-only tokens in \p revoked, or
+/// an empty string if there are none.
+QString revocationNotice(const QList<Credential> &revoked);
 
 /// Opens a message box that offers to revoke \p tokens, which are still valid after a sign-out or a password
 /// change. Calls \p revoke if the user agrees. The box deletes itself when it closes.

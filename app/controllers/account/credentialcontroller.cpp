@@ -18,6 +18,7 @@
 #include "ui/widgets/prompts.h"
 
 #include <DaybookSync/DatabaseInternals>
+#include <DaybookSync/Revocation>
 
 #include <QAction>
 #include <QMessageBox>
@@ -94,7 +95,7 @@ void CredentialController::openPasswordDialog()
     const auto showNotice = [dialog = m_passwordDialog](const QList<Credential> &devices,
                                                         const QList<Credential> &tokens) {
         if (dialog)
-            dialog->setTokenNotice(tokenRevocationNotice(tokensAffectedByPasswordChange(devices + tokens)));
+            dialog->setRevocationNotice(revocationNotice(affectedByPasswordChange(devices + tokens).revoked));
     };
     requestCredentials(showNotice, [](const AccountError &) {}); // The dialog also states the general rule.
 }
@@ -105,7 +106,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         if (dialog)
             dialog->accept();
         m_message.showSuccess(tr("Your password was changed, and your other devices were signed out."));
-        offerRevocation(tokensAffectedByPasswordChange);
+        completeRevocation(affectedByPasswordChange);
     };
     const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
         FormError formError = toFormError(error);
@@ -202,19 +203,23 @@ void CredentialController::requestCredentials(const ListHandler &onSuccess, cons
     request(loadTokens, onError, &AccountManagement::devices);
 }
 
-/// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
-/// read-only tokens if the device has signed itself out in the meantime.
-void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
+/// Reloads the credentials after a sign-out or a password change, and offers to revoke the exposed tokens.
+///
+/// If the device has signed itself out in the meantime, its phones and read-only tokens are still valid. The
+/// user has confirmed their revocation, so this function revokes them.
+void CredentialController::completeRevocation(const CredentialFilter &selectAffected)
 {
-    const auto onSuccess = [this, affectedTokens](const QList<Credential> &devices,
+    const auto onSuccess = [this, selectAffected](const QList<Credential> &devices,
                                                   const QList<Credential> &tokens) {
         if (m_credentialsDialog)
             m_credentialsDialog->setCredentials(devices, tokens);
-        const QList<Credential> affected = affectedTokens(devices + tokens);
-        if (affected.isEmpty())
+        const AffectedCredentials affected = selectAffected(devices + tokens);
+        if (!affected.revoked.isEmpty())
+            revoke(affected.revoked);
+        if (affected.exposed.isEmpty())
             return;
         const QMessageBox *box = openTokenRevocationOffer(
-            affected, [this, affected] { revoke(affected); }, dialogParent());
+            affected.exposed, [this, affected] { revoke(affected.exposed); }, dialogParent());
         connect(this, &QObject::destroyed, box, &QDialog::reject);
     };
     requestCredentials(onSuccess, [this](const AccountError &error) {
@@ -224,7 +229,7 @@ void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
     });
 }
 
-/// Revokes one device, or one or more API tokens in order. Stops at the first error.
+/// Revokes one device, or one or more phones and API tokens in order. Stops at the first error.
 void CredentialController::revoke(const QList<Credential> &credentials)
 {
     if (m_credentialsDialog)
@@ -234,9 +239,8 @@ void CredentialController::revoke(const QList<Credential> &credentials)
         if (m_credentialsDialog)
             m_credentialsDialog->showRevoked(credential);
         if (credential.scope == AccessScope::Device)
-            offerRevocation([id = credential.id](const QList<Credential> &all) {
-                return tokensAffectedBySignOut(all, id);
-            });
+            completeRevocation(
+                [id = credential.id](const QList<Credential> &all) { return affectedBySignOut(all, id); });
         else if (!remaining.isEmpty())
             revoke(remaining);
         else if (m_credentialsDialog)

@@ -22,6 +22,7 @@ class EntryStore;
 class LeaveConfirmation;
 class NewTokenDialog;
 class ResultMessage;
+struct AffectedCredentials;
 struct MainWindowActions;
 
 /// Carries out Change Password, Delete Account, Add Computer, Add Phone, and Devices and API Tokens by
@@ -45,7 +46,7 @@ private:
     using ErrorHandler = std::function<void(const AccountError &)>;
     using ListHandler =
         std::function<void(const QList<Credential> &devices, const QList<Credential> &tokens)>;
-    using TokenFilter = std::function<QList<Credential>(const QList<Credential> &)>;
+    using CredentialFilter = std::function<AffectedCredentials(const QList<Credential> &)>;
 
     void openPasswordDialog();
     void changePassword(const QString &currentPassword, const QString &newPassword);
@@ -54,7 +55,7 @@ private:
     void openCredentialsDialog();
     void loadCredentials();
     void requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError);
-    void offerRevocation(const TokenFilter &affectedTokens);
+    void completeRevocation(const CredentialFilter &selectAffected);
     void revoke(const QList<Credential> &credentials);
     void showAccessWarning(const QString &text);
     QWidget *dialogParent() const;

@@ -103,7 +103,7 @@ void AccountController::refresh(const ServerRequest &request, ResponseCallback r
 void AccountController::signOut(const ServerRequest &request, ResponseCallback respond)
 {
     const auto revokeSession = [this](Transaction &transaction, const Actor &actor) {
-        m_authenticator.sessions(transaction).revoke(actor.sessionId);
+        m_authenticator.credentials(transaction).revoke(actor.credentialId, CredentialEvent::SignOut);
         return ServerResponse{204, {}, {}, {}};
     };
     m_executor.write(
@@ -155,25 +155,25 @@ void AccountController::deleteAccount(const ServerRequest &request, ResponseCall
     handleWithPassword(request, decodeAccountDeletion, &AccountService::deleteAccount, std::move(respond));
 }
 
-void AccountController::listCredentials(CredentialKind kind, const ServerRequest &request,
+void AccountController::listCredentials(CredentialGroup group, const ServerRequest &request,
                                         ResponseCallback respond)
 {
-    const auto list = [this, kind](Transaction &transaction, const Actor &actor) {
-        return jsonResponse(200, encodeCredentials(credentials(transaction, actor, kind)));
+    const auto list = [this, group](Transaction &transaction, const Actor &actor) {
+        return jsonResponse(200, encodeCredentials(credentials(transaction, actor, group)));
     };
     m_executor.read(deviceTask(request, list, std::move(respond)));
 }
 
-void AccountController::revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
-                                         ResponseCallback respond)
+void AccountController::revokeCredential(CredentialGroup group, const QString &id,
+                                         const ServerRequest &request, ResponseCallback respond)
 {
-    const auto revoke = [this, kind, id](Transaction &transaction, const Actor &actor) {
-        const QList<Credential> owned = credentials(transaction, actor, kind);
+    const auto revoke = [this, group, id](Transaction &transaction, const Actor &actor) {
+        const QList<Credential> owned = credentials(transaction, actor, group);
         if (std::ranges::find(owned, id, &Credential::id) == owned.end())
             return problemResponse(
                 {ProblemCode::NotFound,
                  u"This account has no such device or token. It may already have been revoked."_s});
-        m_authenticator.sessions(transaction).revokeCredential(id);
+        m_authenticator.credentials(transaction).revoke(id);
         return ServerResponse{204, {}, {}, {}};
     };
     m_executor.write(deviceTask(request, revoke, std::move(respond)));
@@ -231,11 +231,11 @@ void AccountController::pairPhone(const ServerRequest &request, ResponseCallback
 }
 
 QList<Credential> AccountController::credentials(Transaction &transaction, const Actor &actor,
-                                                 CredentialKind kind) const
+                                                 CredentialGroup group) const
 {
     QList<Credential> owned = m_authenticator.sessions(transaction).list(actor.id, actor.sessionId);
-    owned.removeIf([kind](const Credential &credential) {
-        return credential.isApiToken() != (kind == CredentialKind::ApiToken);
+    owned.removeIf([group](const Credential &credential) {
+        return credential.isApiToken() != (group == CredentialGroup::ApiTokens);
     });
     return owned;
 }

@@ -6,8 +6,8 @@
 
 namespace daybook::server {
 
-/// Selects the devices or the API tokens of an account.
-enum class CredentialKind { Device, ApiToken };
+/// Selects the devices and phones, or the API tokens of an account.
+enum class CredentialGroup { Devices, ApiTokens };
 
 /// Handles the account, session, pairing and API token endpoints.
 ///
@@ -24,8 +24,8 @@ public:
     void signOut(const ServerRequest &request, ResponseCallback respond);
     void changePassword(const ServerRequest &request, ResponseCallback respond);
     void deleteAccount(const ServerRequest &request, ResponseCallback respond);
-    void listCredentials(CredentialKind kind, const ServerRequest &request, ResponseCallback respond);
-    void revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
+    void listCredentials(CredentialGroup group, const ServerRequest &request, ResponseCallback respond);
+    void revokeCredential(CredentialGroup group, const QString &id, const ServerRequest &request,
                           ResponseCallback respond);
     void createApiToken(const ServerRequest &request, ResponseCallback respond);
     /// \p publicUrl is ServiceOptions::publicUrl.
@@ -41,7 +41,7 @@ private:
     void handleWithPassword(const ServerRequest &request, Decoded<Body> (*decode)(const QByteArray &),
                             ServerResponse (AccountService::*handler)(const Actor &, const Body &),
                             ResponseCallback respond);
-    QList<Credential> credentials(Transaction &transaction, const Actor &actor, CredentialKind kind) const;
+    QList<Credential> credentials(Transaction &transaction, const Actor &actor, CredentialGroup group) const;
     /// Returns a task that runs \p handler if \p request comes from a signed-in device.
     TransactionExecutor::Task deviceTask(const ServerRequest &request, Authenticator::ActorHandler handler,
                                          ResponseCallback respond);

@@ -171,15 +171,15 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
     case Endpoint::SignOut: return d->accountController.signOut(request, std::move(respond));
     case Endpoint::ListDevices:
-        return d->accountController.listCredentials(CredentialKind::Device, request, std::move(respond));
+        return d->accountController.listCredentials(CredentialGroup::Devices, request, std::move(respond));
     case Endpoint::RevokeDevice:
-        return d->accountController.revokeCredential(CredentialKind::Device, matched.lastSegment, request,
+        return d->accountController.revokeCredential(CredentialGroup::Devices, matched.lastSegment, request,
                                                      std::move(respond));
     case Endpoint::ListApiTokens:
-        return d->accountController.listCredentials(CredentialKind::ApiToken, request, std::move(respond));
+        return d->accountController.listCredentials(CredentialGroup::ApiTokens, request, std::move(respond));
     case Endpoint::CreateApiToken: return d->accountController.createApiToken(request, std::move(respond));
     case Endpoint::RevokeApiToken:
-        return d->accountController.revokeCredential(CredentialKind::ApiToken, matched.lastSegment, request,
+        return d->accountController.revokeCredential(CredentialGroup::ApiTokens, matched.lastSegment, request,
                                                      std::move(respond));
     case Endpoint::AddEntry:
         return d->recordController.handleDraft(d->options.decodeEntry, {AccountHeader::Optional}, request,
@@ -254,7 +254,7 @@ Result<void> Service::addAccount(const QString &username, const QString &passwor
     return toResult(d->accounts.signUp(*decoded));
 }
 
-Result<QList<Credential>> Service::changePassword(const QString &username, const QString &newPassword)
+Result<RevocationReport> Service::changePassword(const QString &username, const QString &newPassword)
 {
     TRY(checkNewPassword(newPassword));
     return d->accounts.changePassword(username, newPassword);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/server/auth/storedcredential.h"
 #include "app/server/common/metrics.h"
 #include "app/server/common/request.h"
 #include "app/server/records/recorddraft.h"
@@ -7,7 +8,6 @@
 #include "app/server/webhooks/httpclient.h"
 
 #include <DaybookSync/Clock>
-#include <DaybookSync/Credential>
 #include <DaybookSync/Result>
 #include <DaybookSync/Schema>
 
@@ -78,7 +78,7 @@ public:
     /// apply.
     Result<void> addAccount(const QString &username, const QString &password, const QString &displayName);
     /// Validates \p newPassword and sets it for \p username. See AccountService::changePassword().
-    Result<QList<Credential>> changePassword(const QString &username, const QString &newPassword);
+    Result<RevocationReport> changePassword(const QString &username, const QString &newPassword);
     /// Deletes the account \p username and all of its data.
     Result<void> removeAccount(const QString &username);
     /// Returns the service that lists and disables accounts and revokes their credentials.

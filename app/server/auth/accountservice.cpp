@@ -9,6 +9,7 @@
 #include "app/server/storage/transactionalhandler.h"
 #include "sync/internal/logging.h"
 
+#include <QDateTime>
 #include <QRandomGenerator>
 #include <QSet>
 #include <QUuid>
@@ -80,6 +81,18 @@ QList<std::pair<qint64, AccountSummary>> selectAccounts(Transaction &transaction
     return accounts;
 }
 
+/// Returns the actor ID of \p username. If it is empty, returns all actor IDs, followed by an empty value for
+/// the invitations.
+QList<std::optional<qint64>> selectCredentialOwners(Transaction &transaction, const QString &username)
+{
+    QList<std::optional<qint64>> owners;
+    for (const auto &account : selectAccounts(transaction, username))
+        owners.emplaceBack(account.first);
+    if (username.isEmpty())
+        owners.emplaceBack(std::nullopt);
+    return owners;
+}
+
 /// Idempotency records are deleted first, so that a completed operation never lacks its record.
 constexpr std::array batchDeleteStatements = {
     "DELETE FROM outbox WHERE actor_id = ? AND event_number IN"
@@ -93,19 +106,6 @@ constexpr std::array batchDeleteStatements = {
     "DELETE FROM collections WHERE actor_id = ? AND name IN"
     " (SELECT name FROM collections WHERE actor_id = ? LIMIT 500)",
 };
-
-/// Clears the password hash, which prevents sign-in, and revokes all sessions.
-/// \returns the actor ID, or nothing if the account does not exist.
-std::optional<qint64> beginRemoval(Transaction &transaction, const QString &username)
-{
-    Rows rows = transaction.execute(
-        "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id",
-        {usernameKey(username)});
-    if (!rows.next())
-        return std::nullopt;
-    transaction.execute("DELETE FROM sessions WHERE actor_id = ?", {rows.integer(0)});
-    return rows.integer(0);
-}
 
 /// Deletes one batch of the account's rows. Returns true when the account is completely removed.
 bool removeNextBatch(Transaction &transaction, qint64 actorId)
@@ -159,18 +159,26 @@ AccountService::AccountService(TransactionExecutor &executor, const Authenticato
 Result<Invitation> AccountService::invite(std::chrono::seconds lifetime, const QString &username)
 {
     Invitation invitation;
-    std::optional<qint64> actorId;
-    if (!username.isEmpty()) {
-        std::optional<StoredAccount> stored;
-        TRY(toResult(findAccount(username, stored)));
-        if (!stored)
-            return unknownAccountError();
-        invitation.username = stored->account.username;
-        actorId = stored->actorId;
+    if (username.isEmpty()) {
+        TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
+            invitation.code = InvitationRepository(transaction, m_clock.now()).create(lifetime, std::nullopt);
+        })));
+        return invitation;
     }
+    std::optional<StoredAccount> stored;
+    TRY(toResult(findAccount(username, stored)));
+    if (!stored)
+        return unknownAccountError();
+    invitation.username = stored->account.username;
+    QString linkId;
     TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
-        invitation.code = InvitationRepository(transaction, m_clock.now()).create(lifetime, actorId);
+        m_authenticator.credentials(transaction).apply(CredentialEvent::NewResetLink, stored->actorId);
+        InvitationRepository invitations(transaction, m_clock.now());
+        invitation.code = invitations.create(lifetime, stored->actorId);
+        linkId = invitations.find(invitation.code).value_or(StoredInvitation()).id;
     })));
+    qCWarning(lcServer, "The reset link %s was created for the account %s", qUtf8Printable(linkId),
+              qUtf8Printable(stored->account.accountId));
     return invitation;
 }
 
@@ -213,7 +221,7 @@ ServerResponse AccountService::signUp(const SignUpRequest &request)
     if (!invitation->isUsed) {
         if (!stored || !isSameUser)
             return invitationRejected(ProblemCode::InvitationInvalid);
-        return resetPassword(request, *stored);
+        return resetPassword(request, *stored, *invitation);
     }
     // Verify the password for any username, so that timing does not reveal which account has used the
     // invitation.
@@ -223,7 +231,8 @@ ServerResponse AccountService::signUp(const SignUpRequest &request)
     return jsonResponse(200, encodeAccount(stored->account));
 }
 
-ServerResponse AccountService::resetPassword(const SignUpRequest &request, const StoredAccount &stored)
+ServerResponse AccountService::resetPassword(const SignUpRequest &request, const StoredAccount &stored,
+                                             const StoredInvitation &link)
 {
     const QByteArray passwordHash = hashPassword(request.password);
     if (passwordHash.isEmpty())
@@ -238,11 +247,17 @@ ServerResponse AccountService::resetPassword(const SignUpRequest &request, const
         invitations.markUsed(request.invitation, stored.actorId);
         transaction.execute("UPDATE accounts SET password_hash = ? WHERE actor_id = ?",
                             {QString::fromLatin1(passwordHash), stored.actorId});
-        m_authenticator.sessions(transaction).revokeAfterPasswordChange(stored.actorId);
+        m_authenticator.credentials(transaction).apply(CredentialEvent::PasswordReset, stored.actorId);
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
-    return isUnused ? jsonResponse(200, encodeAccount(stored.account)) : signUp(request);
+    if (!isUnused)
+        return signUp(request);
+    // The link was created by another process, whose log may not have been kept.
+    qCWarning(lcServer, "The password of the account %s was reset with the link %s, created at %s",
+              qUtf8Printable(stored.account.accountId), qUtf8Printable(link.id),
+              qUtf8Printable(toUtcDateTime(link.createdAt).toString(Qt::ISODate)));
+    return jsonResponse(200, encodeAccount(stored.account));
 }
 
 ServerResponse AccountService::findOrCreateAccount(const SignUpRequest &request)
@@ -368,7 +383,8 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
                                 QString::fromLatin1(stored->passwordHash)})
                       .hasAffectedRows();
         if (changed)
-            m_authenticator.sessions(transaction).revokeAfterPasswordChange(actor.id, actor.sessionId);
+            m_authenticator.credentials(transaction)
+                .apply(CredentialEvent::PasswordChange, actor.id, actor.credentialId);
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
@@ -376,28 +392,34 @@ ServerResponse AccountService::changePassword(const Actor &actor, const Password
     return changed ? success : changePassword(actor, change);
 }
 
-Result<QList<Credential>> AccountService::changePassword(const QString &username, const QString &newPassword)
+Result<RevocationReport> AccountService::changePassword(const QString &username, const QString &newPassword)
 {
     const Error storeError{ErrorKind::StoreUnavailable, u"Cannot store the password."_s};
     const QByteArray passwordHash = hashPassword(newPassword);
     if (passwordHash.isEmpty())
         return storeError;
     bool changed = false;
-    QList<Credential> tokens;
+    QString accountId;
+    RevocationReport report;
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         Rows rows = transaction.execute(
             "UPDATE accounts SET password_hash = ? WHERE username_key = ? AND password_hash <> ''"
-            " RETURNING actor_id", // An empty hash marks an account that is being removed.
+            " RETURNING actor_id, account_id", // An empty hash marks an account that is being removed.
             {QString::fromLatin1(passwordHash), usernameKey(username)});
         changed = rows.next();
-        if (changed)
-            tokens = m_authenticator.sessions(transaction).revokeAfterPasswordChange(rows.integer(0));
+        if (!changed)
+            return;
+        accountId = rows.text(1);
+        report =
+            m_authenticator.credentials(transaction).apply(CredentialEvent::PasswordReset, rows.integer(0));
     });
     if (outcome != Outcome::Committed)
         return storeError;
     if (!changed)
         return unknownAccountError();
-    return tokens;
+    qCWarning(lcServer, "The password of the account %s was reset by the operator",
+              qUtf8Printable(accountId));
+    return report;
 }
 
 ServerResponse AccountService::deleteAccount(const Actor &actor, const QString &password)
@@ -424,6 +446,19 @@ ServerResponse AccountService::deleteAccount(const Actor &actor, const QString &
                   qUtf8Printable(actor.account.accountId));
     // If nothing was updated, the password changed concurrently. Start again with the new hash.
     return isDeleted ? ServerResponse{204, {}, {}, {}} : deleteAccount(actor, password);
+}
+
+/// Clears the password hash, which prevents sign-in, and revokes the credentials.
+/// \returns the actor ID, or nothing if the account does not exist.
+std::optional<qint64> AccountService::beginRemoval(Transaction &transaction, const QString &username) const
+{
+    Rows rows = transaction.execute(
+        "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id",
+        {usernameKey(username)});
+    if (!rows.next())
+        return std::nullopt;
+    m_authenticator.credentials(transaction).apply(CredentialEvent::AccountRemoval, rows.integer(0));
+    return rows.integer(0);
 }
 
 Result<void> AccountService::removeAccount(const QString &username)
@@ -511,31 +546,58 @@ Result<QList<AccountSummary>> AccountService::summaries(const QString &username)
     return accounts;
 }
 
-Result<QList<Credential>> AccountService::revokeCredential(const QString &id)
+Result<QList<StoredCredential>> AccountService::credentials(const QString &username)
 {
-    std::optional<QList<Credential>> tokens;
-    TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
-        tokens = m_authenticator.sessions(transaction).revokeCredential(id);
+    bool exists = false;
+    QList<StoredCredential> credentials;
+    TRY(toResult(m_executor.readBlocking([&](Transaction &transaction) {
+        credentials.clear(); // The transaction may be retried.
+        const QList<std::optional<qint64>> owners = selectCredentialOwners(transaction, username);
+        exists = !owners.isEmpty();
+        for (const std::optional<qint64> &owner : owners)
+            credentials += m_authenticator.credentials(transaction).list(owner);
     })));
-    if (tokens)
-        return *tokens;
-    return Error{ErrorKind::NotFound, u"No session with this ID exists. See \"session list\"."_s};
+    if (!exists)
+        return unknownAccountError();
+    return credentials;
+}
+
+Result<RevocationReport> AccountService::revokeCredential(const QString &id)
+{
+    std::optional<RevocationReport> report;
+    TRY(toResult(m_executor.writeBlocking(
+        [&](Transaction &transaction) { report = m_authenticator.credentials(transaction).revoke(id); })));
+    if (report)
+        return *report;
+    return Error{ErrorKind::NotFound, u"No credential with this ID exists. See \"session list\"."_s};
 }
 
 Result<int> AccountService::revokeAllCredentials(const QString &username)
 {
-    bool exists = username.isEmpty();
-    int count = 0;
+    return applyToAccounts(username.isEmpty() ? CredentialEvent::ServerRevocation
+                                              : CredentialEvent::AccountRevocation,
+                           username);
+}
+
+Result<int> AccountService::revokeRestoredCredentials()
+{
+    return applyToAccounts(CredentialEvent::Restore, {});
+}
+
+/// Applies \p event to \p username, or to the whole server if it is empty. Returns the number of revoked
+/// credentials.
+Result<int> AccountService::applyToAccounts(CredentialEvent event, const QString &username)
+{
+    bool exists = false;
+    qsizetype count = 0;
     TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
         count = 0; // The transaction may be retried.
-        for (const auto &account : selectAccounts(transaction, username)) {
-            exists = true;
-            count += m_authenticator.sessions(transaction).revokeAll(account.first);
-        }
-        if (username.isEmpty())
-            InvitationRepository(transaction, m_clock.now()).revokeAll();
+        const QList<std::optional<qint64>> owners = selectCredentialOwners(transaction, username);
+        exists = !owners.isEmpty();
+        for (const std::optional<qint64> &owner : owners)
+            count += m_authenticator.credentials(transaction).apply(event, owner).revoked.size();
     })));
-    return exists ? Result<int>(count) : unknownAccountError();
+    return exists ? Result<int>(static_cast<int>(count)) : unknownAccountError();
 }
 
 TransactionExecutor::Outcome AccountService::findAccount(const QString &username,

@@ -8,6 +8,8 @@
 
 namespace daybook::server {
 
+struct StoredInvitation;
+
 /// An account and its signed-in devices and API tokens, as listed for the operator.
 struct AccountSummary
 {
@@ -34,7 +36,8 @@ public:
     /// An invitation in \p request is checked first, and used up only if it creates the account or resets the
     /// password. A reset and a retry return 200.
     ServerResponse signUp(const SignUpRequest &request);
-    /// Creates a code for a new account, or for a password reset of \p username. The result has no server.
+    /// Creates a code for a new account, or for a password reset of \p username, which replaces the earlier
+    /// one and is logged. The result has no server.
     Result<Invitation> invite(std::chrono::seconds lifetime, const QString &username = {});
     /// Creates a code that ends when any account is created. Returns nothing if there is an account.
     Result<std::optional<Invitation>> inviteFirstAccount(std::chrono::seconds lifetime);
@@ -43,12 +46,11 @@ public:
     ServerResponse deleteAccount(const Actor &actor, const QString &password);
     /// Starts a session and returns 201, 401 if the credentials are wrong, or 403 if the account is disabled.
     ServerResponse signIn(const SignInRequest &request);
-    /// Changes the password of \p actor, calls SessionRepository::revokeAfterPasswordChange() and returns
+    /// Changes the password of \p actor, applies CredentialEvent::PasswordChange and returns
     /// 204. A retry from the same session also returns 204.
     ServerResponse changePassword(const Actor &actor, const PasswordChange &change);
-    /// Sets the password without checking the old one, and revokes all devices and read-only tokens.
-    /// \returns the revoked tokens and the add-only tokens, which stay valid.
-    Result<QList<Credential>> changePassword(const QString &username, const QString &newPassword);
+    /// Sets the password without checking the old one, applies CredentialEvent::PasswordReset and logs it.
+    Result<RevocationReport> changePassword(const QString &username, const QString &newPassword);
     /// Revokes the sessions of \p username, then deletes the account's data in short transactions, so that
     /// other writers are not delayed. If interrupted, the account cannot sign in until another call finishes
     /// the removal. Then calls eraseRemovedAccounts().
@@ -64,12 +66,15 @@ public:
     Result<void> setDisabled(const QString &username, bool isDisabled);
     /// Returns the account \p username, or all accounts by name if it is empty.
     Result<QList<AccountSummary>> summaries(const QString &username = {});
-    /// Revokes the device or API token whose Credential::id is \p id.
-    /// \returns the affected tokens; see SessionRepository::revokeCredential().
-    Result<QList<Credential>> revokeCredential(const QString &id);
-    /// Revokes all devices and API tokens of \p username, or of all accounts if it is empty. Returns their
-    /// number. Also revokes the invitations.
+    /// Returns the valid credentials of \p username. If it is empty, returns those of all accounts by name,
+    /// followed by the invitations. Needs no Citus worker.
+    Result<QList<StoredCredential>> credentials(const QString &username = {});
+    /// Revokes the credential whose StoredCredential::id is \p id; see CredentialRepository::revoke().
+    Result<RevocationReport> revokeCredential(const QString &id);
+    /// Revokes the credentials of \p username, or all credentials if it is empty. Returns their number.
     Result<int> revokeAllCredentials(const QString &username = {});
+    /// Applies CredentialEvent::Restore, because a backup may contain credentials that were revoked later.
+    Result<int> revokeRestoredCredentials();
 
 private:
     struct StoredAccount
@@ -84,9 +89,12 @@ private:
     TransactionExecutor::Outcome findAccount(const QString &username, std::optional<StoredAccount> &stored);
     ServerResponse createAccount(const SignUpRequest &request);
     ServerResponse findOrCreateAccount(const SignUpRequest &request);
-    ServerResponse resetPassword(const SignUpRequest &request, const StoredAccount &stored);
+    ServerResponse resetPassword(const SignUpRequest &request, const StoredAccount &stored,
+                                 const StoredInvitation &link);
     std::optional<qint64> insertAccount(Transaction &transaction, const AccountResource &account,
                                         const QByteArray &passwordHash) const;
+    std::optional<qint64> beginRemoval(Transaction &transaction, const QString &username) const;
+    Result<int> applyToAccounts(CredentialEvent event, const QString &username);
     Result<void> updateAccount(const char *sql, const SqlValue &value, const QString &username);
 
     TransactionExecutor &m_executor;

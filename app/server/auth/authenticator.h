@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/server/auth/credentialrepository.h"
 #include "app/server/auth/ratelimiter.h"
 #include "app/server/auth/sessionrepository.h"
 #include "app/server/storage/transactionalhandler.h"
@@ -38,6 +39,11 @@ public:
     SessionRepository sessions(Transaction &transaction) const
     {
         return {transaction, m_clock.now(), m_lifetimes};
+    }
+    /// Returns the credentials of all kinds in \p transaction at the current time.
+    CredentialRepository credentials(Transaction &transaction) const
+    {
+        return {transaction, m_clock.now(), m_lifetimes.idle};
     }
 
     /// Returns a handler that authenticates \p request and then runs \p handler, or responds with 400, 401,

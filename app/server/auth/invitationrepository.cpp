@@ -1,5 +1,6 @@
 #include "app/server/auth/invitationrepository.h"
 
+#include "app/server/auth/credentialrepository.h"
 #include "app/server/common/crypto.h"
 
 namespace daybook::server {
@@ -30,20 +31,24 @@ QString InvitationRepository::insert(std::chrono::seconds lifetime, std::optiona
     const QString code = QString::fromLatin1(tokenHash(newToken()).left(invitationCodeBytes).toHex());
     const SqlValue actor = actorId ? SqlValue(*actorId) : SqlValue();
     m_transaction.execute(
-        "INSERT INTO invitations (code_hash, actor_id, first_account, expires_at) VALUES (?, ?, ?, ?)",
-        {tokenHash(code), actor, purpose == Purpose::FirstAccount, toEpochMilliseconds(m_now + lifetime)});
+        "INSERT INTO invitations (code_hash, public_id, actor_id, first_account, created_at, expires_at)"
+        " VALUES (?, ?, ?, ?, ?, ?)",
+        {tokenHash(code), newCredentialId(), actor, purpose == Purpose::FirstAccount,
+         toEpochMilliseconds(m_now), toEpochMilliseconds(m_now + lifetime)});
     return code;
 }
 
 std::optional<StoredInvitation> InvitationRepository::find(const QString &code)
 {
-    Rows rows = m_transaction.execute("SELECT coalesce(username, ''), used, expires_at FROM invitations i"
-                                      " LEFT JOIN accounts a ON a.actor_id = i.actor_id"
-                                      " WHERE code_hash = ? AND (i.actor_id IS NULL OR password_hash <> '')",
-                                      {tokenHash(code)});
+    Rows rows =
+        m_transaction.execute("SELECT public_id, coalesce(username, ''), i.created_at, used, expires_at"
+                              " FROM invitations i LEFT JOIN accounts a ON a.actor_id = i.actor_id"
+                              " WHERE code_hash = ? AND (i.actor_id IS NULL OR password_hash <> '')",
+                              {tokenHash(code)});
     if (!rows.next())
         return std::nullopt;
-    return StoredInvitation{rows.text(0), rows.flag(1), rows.integer(2) <= toEpochMilliseconds(m_now)};
+    return StoredInvitation{rows.text(0), rows.text(1), fromEpochMilliseconds(rows.integer(2)), rows.flag(3),
+                            rows.integer(4) <= toEpochMilliseconds(m_now)};
 }
 
 bool InvitationRepository::lockUnused(const QString &code)
@@ -59,16 +64,9 @@ void InvitationRepository::markUsed(const QString &code, qint64 actorId)
                           {actorId, tokenHash(code)});
 }
 
-void InvitationRepository::revokePasswordResets(qint64 actorId)
-{
-    m_transaction.execute("DELETE FROM invitations WHERE actor_id = ? AND used = 0", {actorId});
-}
-
 void InvitationRepository::revokeFirstAccountInvitations()
 {
     m_transaction.execute("DELETE FROM invitations WHERE actor_id IS NULL AND first_account = 1");
 }
-
-void InvitationRepository::revokeAll() { m_transaction.execute("DELETE FROM invitations"); }
 
 } // namespace daybook::server

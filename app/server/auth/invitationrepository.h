@@ -9,7 +9,9 @@ namespace daybook::server {
 /// The state of an invitation code.
 struct StoredInvitation
 {
+    QString id;       ///< see StoredCredential::id
     QString username; ///< the account whose password the code resets, or that it has created; otherwise empty
+    Instant createdAt;
     bool isUsed = false;
     bool isExpired = false;
 };
@@ -31,9 +33,7 @@ public:
     /// Records that \p actorId has used \p code. The row stays, so that a retry is recognized.
     void markUsed(const QString &code, qint64 actorId);
 
-    void revokePasswordResets(qint64 actorId);
     void revokeFirstAccountInvitations();
-    void revokeAll();
 
 private:
     enum class Purpose { Regular, FirstAccount };

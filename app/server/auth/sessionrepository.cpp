@@ -1,6 +1,6 @@
 #include "app/server/auth/sessionrepository.h"
 
-#include "app/server/auth/invitationrepository.h"
+#include "app/server/auth/credentialrepository.h"
 #include "app/server/common/crypto.h"
 #include "sync/internal/logging.h"
 
@@ -21,19 +21,15 @@ constexpr std::chrono::seconds refreshGracePeriod{60};
 constexpr std::chrono::minutes activityResolution{5};
 constexpr int maxPairsPerSession = 8;
 constexpr std::chrono::minutes pairingLifetime{10};
-constexpr int maxPairingsPerDevice = 10;
+constexpr int maxPairings = 10;  ///< per account
 constexpr int maxDevices = 100;  ///< per account; phones count separately
 constexpr int maxApiTokens = 50; ///< per account
 /// Lets users and secret scanners recognize an API token.
 constexpr QLatin1StringView apiTokenPrefix("daybook_");
 
-QString newCredentialId() { return QString::fromLatin1(tokenHash(newToken()).left(8).toHex()); }
-
 /// Returns the secret that all refresh tokens of a session share. A token has the form
 /// `FAMILY.NUMBER.RANDOM`.
 QString familyOf(const QString &refreshToken) { return refreshToken.section(u'.', 0, 0); }
-
-void logRefreshTokenReuse() { qCWarning(lcServer, "An old refresh token was reused; revoking its session"); }
 
 Problem unauthenticated(const char *detail)
 {
@@ -148,15 +144,16 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
 Pairing SessionRepository::createPairing(const Actor &actor, const PairingRequest &request)
 {
     m_transaction.execute(
-        "DELETE FROM pairings WHERE session_id = ? AND code_hash NOT IN"
-        " (SELECT code_hash FROM pairings WHERE session_id = ? ORDER BY expires_at DESC LIMIT ?)",
-        {actor.sessionId, actor.sessionId, maxPairingsPerDevice - 1});
+        "DELETE FROM pairings WHERE session_id IN (SELECT session_id FROM sessions WHERE actor_id = ?)"
+        " AND code_hash NOT IN (SELECT code_hash FROM pairings JOIN sessions USING (session_id)"
+        " WHERE actor_id = ? ORDER BY expires_at DESC LIMIT ?)",
+        {actor.id, actor.id, maxPairings - 1});
     Pairing pairing{newCredentialId(), newTypedCode(), pairingLifetime};
     m_transaction.execute(
-        "INSERT INTO pairings VALUES (?, ?, ?, ?, ?, ?)",
+        "INSERT INTO pairings VALUES (?, ?, ?, ?, ?, ?, ?)",
         {tokenHash(normalizedCode(pairing.code)), actor.sessionId, pairing.credentialId, request.name,
          SqlValue::fromUtf8(QJsonDocument::fromVariant(request.grants).toJson(QJsonDocument::Compact)),
-         toEpochMilliseconds(m_now + pairingLifetime)});
+         toEpochMilliseconds(m_now), toEpochMilliseconds(m_now + pairingLifetime)});
     return pairing;
 }
 
@@ -232,7 +229,7 @@ qint64 SessionRepository::insertSession(qint64 actorId, const Credential &creden
     return rows.next() ? rows.integer(0) : 0;
 }
 
-/// Serializes the creation of API tokens with their revocation, which would miss an uncommitted token.
+/// Serializes the creation of API tokens and phones with their revocation, which would miss uncommitted rows.
 void SessionRepository::lockAccount(qint64 actorId)
 {
     m_transaction.lock("SELECT 1 FROM accounts WHERE actor_id = ? FOR NO KEY UPDATE", {actorId});
@@ -272,8 +269,7 @@ Decoded<SessionResource> SessionRepository::refresh(const QString &refreshToken)
         return addPair(sessionId, familyOf(refreshToken), newest.current + 1, account);
     if (number == newest.previous && m_now - newest.currentUsedAt.value_or(m_now) <= refreshGracePeriod)
         return invalidToken;
-    logRefreshTokenReuse();
-    revokeCredential(deviceId);
+    revokeStolenSession(deviceId);
     return invalidToken;
 }
 
@@ -294,8 +290,7 @@ void SessionRepository::revokeIfPairWasPurged(const QString &refreshToken)
             return;
         deviceId = rows.text(0);
     }
-    logRefreshTokenReuse();
-    revokeCredential(deviceId);
+    revokeStolenSession(deviceId);
 }
 
 QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionId)
@@ -338,60 +333,18 @@ SessionRepository::NewestPairs SessionRepository::newestPairs(qint64 sessionId)
     return newest;
 }
 
-void SessionRepository::revoke(qint64 sessionId)
+void SessionRepository::revokeStolenSession(const QString &deviceId)
 {
-    m_transaction.execute("DELETE FROM sessions WHERE session_id = ?", {sessionId});
-}
-
-std::optional<QList<Credential>> SessionRepository::revokeCredential(const QString &id)
-{
-    qint64 actorId = 0;
-    {
-        Rows rows =
-            m_transaction.execute("DELETE FROM sessions WHERE public_id = ? RETURNING actor_id, scope", {id});
-        if (!rows.next())
-            return std::nullopt;
-        if (accessScopeFromName(rows.text(1)) != AccessScope::Device)
-            return QList<Credential>();
-        actorId = rows.integer(0);
-    }
-    lockAccount(actorId);
-    const QList<Credential> tokens = tokensAffectedBySignOut(list(actorId), id);
-    revokeReadOnly(tokens);
-    return tokens;
-}
-
-QList<Credential> SessionRepository::revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId)
-{
-    m_transaction.execute(
-        "DELETE FROM sessions WHERE actor_id = ? AND scope IN ('device', 'phone') AND session_id <> ?",
-        {actorId, currentSessionId});
-    InvitationRepository(m_transaction, m_now).revokePasswordResets(actorId);
-    const QList<Credential> tokens = tokensAffectedByPasswordChange(list(actorId, currentSessionId));
-    revokeReadOnly(tokens);
-    return tokens;
-}
-
-void SessionRepository::revokeReadOnly(const QList<Credential> &tokens)
-{
-    for (const Credential &token : tokens)
-        if (token.scope == AccessScope::ReadOnly)
-            m_transaction.execute("DELETE FROM sessions WHERE public_id = ?", {token.id});
-}
-
-int SessionRepository::revokeAll(qint64 actorId)
-{
-    lockAccount(actorId);
-    const auto count = static_cast<int>(list(actorId).size());
-    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ?", {actorId});
-    InvitationRepository(m_transaction, m_now).revokePasswordResets(actorId);
-    return count;
+    qCWarning(lcServer, "An old refresh token was reused; revoking its session");
+    CredentialRepository(m_transaction, m_now, m_lifetimes.idle)
+        .revoke(deviceId, CredentialEvent::RefreshTokenReuse);
 }
 
 void SessionRepository::purgeIdle()
 {
     m_transaction.execute("DELETE FROM sessions WHERE scope IN ('device', 'phone') AND last_used_at < ?",
                           {idleCutoff()});
+    m_transaction.execute("DELETE FROM pairings WHERE expires_at <= ?", {toEpochMilliseconds(m_now)});
 }
 
 /// Issues the pair \p number and purges the oldest pairs.

@@ -59,31 +59,19 @@ public:
     /// Returns a 422 problem if the name is in use or the account has too many API tokens, and a 401 problem
     /// if the session of \p actor has just been revoked.
     Decoded<NewApiToken> createApiToken(const Actor &actor, const ApiTokenRequest &request);
-    /// Creates a code for pairPhone(). Only the newest ten codes of a device are valid.
+    /// Creates a code for pairPhone(). Only the newest ten codes of an account are valid.
     Pairing createPairing(const Actor &actor, const PairingRequest &request);
     /// Exchanges a code for a session. A retry with the same nonce gets the same token. Returns no value if
     /// the code is unknown, used or expired.
     std::optional<PhoneSession> pairPhone(const PhoneSessionRequest &request);
     /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
-    /// revokes the session like revokeCredential().
+    /// is a CredentialEvent.
     Decoded<SessionResource> refresh(const QString &refreshToken);
 
     /// Returns the devices and API tokens of \p actorId, most recently used first.
     QList<Credential> list(qint64 actorId, qint64 currentSessionId = 0);
 
-    /// Ends a session at the request of its own device. API tokens stay valid.
-    void revoke(qint64 sessionId);
-    /// Revokes the device or API token whose Credential::id is \p id. For a device, also revokes the
-    /// read-only tokens among tokensAffectedBySignOut().
-    /// \returns the affected tokens of both scopes, or no value if \p id does not exist.
-    std::optional<QList<Credential>> revokeCredential(const QString &id);
-    /// Revokes the devices and phones of \p actorId other than \p currentSessionId, and the read-only tokens
-    /// among tokensAffectedByPasswordChange(). The caller must have locked the account.
-    /// \returns the affected tokens of both scopes.
-    QList<Credential> revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId = 0);
-    /// Revokes all devices and API tokens of \p actorId, and returns their number.
-    int revokeAll(qint64 actorId);
-    /// Deletes the sessions that have exceeded SessionLifetimes::idle.
+    /// Deletes the sessions that have exceeded SessionLifetimes::idle, and the expired codes for phones.
     void purgeIdle();
 
 private:
@@ -105,7 +93,7 @@ private:
     NewestPairs newestPairs(qint64 sessionId);
     SessionResource addPair(qint64 sessionId, const QString &family, qint64 number,
                             const AccountResource &account);
-    void revokeReadOnly(const QList<Credential> &tokens);
+    void revokeStolenSession(const QString &deviceId);
     void revokeIfPairWasPurged(const QString &refreshToken);
     void recordActivity(qint64 sessionId);
     bool recordFirstUse(qint64 sessionId, qint64 number);

@@ -51,9 +51,11 @@ constexpr const char *initialSchema[] = {
     // An unused invitation with an actor_id resets the password of that account. See InvitationRepository.
     "CREATE TABLE invitations ("
     " code_hash BLOB NOT NULL PRIMARY KEY,"
+    " public_id TEXT NOT NULL UNIQUE,"
     " actor_id INTEGER REFERENCES accounts,"
     " first_account INTEGER NOT NULL,"
     " used INTEGER NOT NULL DEFAULT 0,"
+    " created_at INTEGER NOT NULL,"
     " expires_at INTEGER NOT NULL) STRICT",
     "CREATE INDEX invitations_by_account ON invitations (actor_id)",
 
@@ -94,9 +96,10 @@ constexpr const char *initialSchema[] = {
     "CREATE TABLE pairings ("
     " code_hash BLOB NOT NULL PRIMARY KEY,"
     " session_id INTEGER NOT NULL REFERENCES sessions ON DELETE CASCADE,"
-    " public_id TEXT NOT NULL,"
+    " public_id TEXT NOT NULL UNIQUE,"
     " name TEXT NOT NULL,"
     " grants TEXT NOT NULL,"
+    " created_at INTEGER NOT NULL,"
     " expires_at INTEGER NOT NULL) STRICT",
     "CREATE INDEX pairings_by_session ON pairings (session_id)",
 

@@ -4,6 +4,10 @@
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/protocol/sessionmessages.h"
 
+#include <QRegularExpression>
+
+#include <algorithm>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -11,6 +15,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maximumTimeZoneCodePoints = 64;
+// The grants of a phone do not count toward the quota. These limits keep them within about 10 kB.
+constexpr int maximumGrants = 200;
+constexpr int maximumGrantLength = 48;
 constexpr int minimumNonceLength = 32;
 constexpr int maximumNonceCodePoints = 128;
 
@@ -57,6 +64,29 @@ QString readCredentialName(ObjectReader &members)
     if (name.isEmpty() && members.isValid())
         members.reject("name", u"must not be empty"_s);
     return name;
+}
+
+/// Accepts only characters that take one byte in JSON.
+bool isValidGrant(const QString &grant)
+{
+    static const QRegularExpression pattern(QRegularExpression::anchoredPattern(u"[A-Za-z0-9:-]+"_s));
+    return grant.size() <= maximumGrantLength && pattern.match(grant).hasMatch();
+}
+
+QStringList readGrants(ObjectReader &members)
+{
+    QStringList grants = members.texts("grants");
+    if (grants.isEmpty() && members.isValid())
+        members.reject("grants", u"must not be empty"_s);
+    else if (grants.size() > maximumGrants)
+        members.reject(
+            "grants",
+            u"must have at most %1 elements; choose fewer trackers, or all trackers"_s.arg(maximumGrants));
+    else if (!std::ranges::all_of(grants, isValidGrant))
+        members.reject("grants",
+                       u"must have elements of 1 to %1 ASCII letters, digits, colons or hyphens"_s.arg(
+                           maximumGrantLength));
+    return grants;
 }
 
 } // namespace
@@ -131,10 +161,7 @@ QByteArray encodePairingRequest(const PairingRequest &request)
 Decoded<PairingRequest> decodePairingRequest(const QByteArray &body)
 {
     return decodeRequest(body, [](ObjectReader &members) {
-        PairingRequest request{readCredentialName(members), members.texts("grants")};
-        if (request.grants.isEmpty() && members.isValid())
-            members.reject("grants", u"must not be empty"_s);
-        return request;
+        return PairingRequest{readCredentialName(members), readGrants(members)};
     });
 }
 

@@ -33,7 +33,7 @@ std::optional<QList<Credential>> decodeCredentials(const QByteArray &body);
 struct PairingRequest
 {
     QString name;       ///< of the phone; 1 to 64 code points
-    QStringList grants; ///< at least one; see AccountManagement::createPairing()
+    QStringList grants; ///< 1 to 200; see AccountManagement::createPairing()
 };
 
 QByteArray encodePairingRequest(const PairingRequest &request);

@@ -1,7 +1,5 @@
 #include "sync/management/types/credential.h"
 
-#include <algorithm>
-
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -24,24 +22,6 @@ std::optional<AccessScope> accessScopeFromName(QStringView name)
         if (name == accessScopeName(scope))
             return scope;
     return std::nullopt;
-}
-
-QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId)
-{
-    credentials.removeIf([&deviceId](const Credential &credential) {
-        return !credential.isApiToken() || credential.deviceId != deviceId;
-    });
-    return credentials;
-}
-
-QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials)
-{
-    const auto current = std::ranges::find_if(credentials, &Credential::isCurrent);
-    const auto currentId = current == credentials.end() ? std::nullopt : std::optional(current->id);
-    credentials.removeIf([&currentId](const Credential &credential) {
-        return !credential.isApiToken() || (currentId && credential.deviceId == *currentId);
-    });
-    return credentials;
 }
 
 } // namespace daybook

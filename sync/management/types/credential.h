@@ -39,16 +39,6 @@ struct Credential
     bool operator==(const Credential &) const = default;
 };
 
-/// Returns the API tokens in \p credentials that the device \p deviceId has created.
-///
-/// When that device is signed out remotely, the server revokes the read-only tokens in the result. Ask the
-/// user about the add-only tokens, because a sensor with a revoked token loses its readings.
-DAYBOOKSYNC_MANAGEMENT_EXPORT QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials,
-                                                                        const QString &deviceId);
-/// Returns the API tokens in \p credentials, except for those of the current device in \p credentials, if
-/// any. A password change treats them as described for tokensAffectedBySignOut().
-DAYBOOKSYNC_MANAGEMENT_EXPORT QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials);
-
 /// A newly created API token. The server stores only a hash, so it cannot return the secret again.
 struct NewApiToken
 {

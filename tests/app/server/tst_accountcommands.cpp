@@ -1,5 +1,4 @@
-#include "sync/internal/management/credentialmessages.h"
-#include "tests/app/server/servicefixture.h"
+#include "tests/app/server/phonehelpers.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/programs.h"
 #include "tests/support/testing.h"
@@ -42,10 +41,26 @@ private Q_SLOTS:
                               u"ann enabled 1 1 TIME TIME 0B default ann"_s,
                               u"bob disabled 1 0 TIME TIME 0B 1.5GB bob"_s}));
         QCOMPARE(run(u"session list --username ann"_s), 0);
-        QCOMPARE(tableRows(),
-                 QStringList({u"ID USERNAME SCOPE CREATED LAST-USED NAME"_s, u"ID ann device TIME TIME"_s,
-                              u"ID ann read TIME - scale <U+001B>[2J"_s}));
+        QCOMPARE(tableRows(), QStringList({u"ID USERNAME KIND CREATED CREATED-BY LAST-USED EXPIRES NAME"_s,
+                                           u"ID ann device TIME - TIME TIME"_s,
+                                           u"ID ann read TIME ID - - scale <U+001B>[2J"_s}));
         QVERIFY(m_output.contains(m_tokenId));
+    }
+
+    void listsAndRevokesLinks()
+    {
+        const Pairing pairing = createPairing(*m_fixture, m_bob);
+        QCOMPARE(run(u"invite --username bob"_s), 0);
+        QCOMPARE(run(u"invite"_s), 0);
+        QCOMPARE(run(u"session list"_s), 0);
+        QCOMPARE(tableRows().mid(4),
+                 QStringList({u"ID bob pairing TIME ID - TIME phone"_s, u"ID bob reset TIME - - TIME"_s,
+                              u"ID - invitation TIME - - TIME"_s}));
+        QVERIFY(!m_output.contains(pairing.code));
+        for (const QStringList lines = m_output.trimmed().split(u'\n').mid(4); const QString &line : lines)
+            QCOMPARE(run("session revoke "_L1 + line.section(u' ', 0, 0)), 0);
+        QCOMPARE(run(u"session list"_s), 0);
+        QCOMPARE(tableRows().size(), 4);
     }
 
     void changesAccess_data()
@@ -90,20 +105,22 @@ private Q_SLOTS:
         QCOMPARE(actual.join(u' '), statuses);
     }
 
-    void namesAffectedTokens_data()
+    void namesAffectedCredentials_data()
     {
         QTest::addColumn<QString>("command");
         QTest::newRow("password reset") << u"account passwd --username ann"_s;
         QTest::newRow("sign-out") << u"session revoke DEVICE"_s;
     }
 
-    void namesAffectedTokens()
+    void namesAffectedCredentials()
     {
         QFETCH(QString, command);
         const auto request = jsonRequest("POST", "/v1/tokens", encodeApiTokenRequest({u"sensor"_s}));
         const Credential sensor =
             decodeNewApiToken(m_fixture->send(authenticated(request, m_ann)).body).value().credential;
+        pairPhone(*m_fixture, createPairing(*m_fixture, m_ann));
         QCOMPARE(run(command.replace("DEVICE"_L1, sensor.deviceId), "another secret\n"), 0);
+        QVERIFY(m_output.contains("Revoked the phone 'phone'"_L1));
         QVERIFY(m_output.contains("Revoked the read-only token 'scale <U+001B>[2J'"_L1));
         QVERIFY(m_output.contains("session revoke "_L1 + sensor.id));
         QCOMPARE(run("session revoke "_L1 + sensor.id), 0);

@@ -145,6 +145,25 @@ private Q_SLOTS:
         QCOMPARE(requests.first().first().value<Credential>(), m_otherDevice);
     }
 
+    void signOutNamesPhonesOfDevice()
+    {
+        const auto phoneOf = [](const Credential &device, const QString &name) {
+            return Credential{.id = name, .name = name, .scope = AccessScope::Phone, .deviceId = device.id};
+        };
+        CredentialsDialog dialog(m_clock);
+        dialog.setCredentials({m_otherDevice, m_thisDevice, phoneOf(m_otherDevice, u"Kitchen"_s),
+                               phoneOf(m_otherDevice, u"Garage"_s), phoneOf(m_thisDevice, u"Bedroom"_s)},
+                              {});
+        auto *devices = childNamed<QTreeWidget>(dialog, "deviceList");
+        devices->setCurrentItem(devices->topLevelItem(0));
+        childNamed<QPushButton>(dialog, "signOutButton")->click();
+        const auto *box = dialog.findChild<QMessageBox *>();
+        QVERIFY(box);
+        QVERIFY(box->informativeText().contains(u"Kitchen"));
+        QVERIFY(box->informativeText().contains(u"Garage"));
+        QVERIFY(!box->informativeText().contains(u"Bedroom"));
+    }
+
     void busyStateDisablesCommands()
     {
         CredentialsDialog dialog(m_clock);
