@@ -74,6 +74,10 @@ set_source_files_properties(units/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLU
 # The headers of muparser define macros.
 set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
+if(DAYBOOK_SERVER_ONLY)
+  return()
+endif()
+
 # File formats and import profiles. Does not access the database.
 daybook_isolate_windows_sources(import/parsers/codepage.cpp)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)

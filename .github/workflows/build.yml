@@ -43,6 +43,16 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: DAYBOOK_CONDA=1 PRESET=newest tests/run --all
 
+  container:
+    runs-on: ubuntu-24.04
+    defaults:
+      run:
+        working-directory: resources/packaging/container
+    steps:
+      - uses: actions/checkout@v5
+      - run: DAYBOOK_HOST=example.org docker compose build
+      - run: docker compose --file home.yaml up --wait # Waits for the health check.
+
   linux:
     if: github.ref_type == 'tag'
     strategy:
@@ -83,7 +93,7 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: [check, newest, linux, windows]
+    needs: [check, newest, container, linux, windows]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

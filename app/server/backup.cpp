@@ -239,7 +239,7 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
     if (isPostgres(options.databaseLocation))
         return backupError(
             u"This command supports only SQLite. To back up PostgreSQL, run \"pg_dump --format custom "
-            "DATABASE > FILE\". See \"Back up PostgreSQL\" in the server guide."_s);
+            "DATABASE > FILE\". See \"Back up PostgreSQL\" in the scaling guide."_s);
     const QString databasePath = resolvedPath(options.databaseLocation);
     const QString target = resolvedPath(path);
     if (databaseFiles(databasePath).contains(target))
@@ -278,7 +278,7 @@ Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QStrin
         return backupError(
             u"This command supports only SQLite. To restore PostgreSQL, load a pg_dump file into a new "
             "database with pg_restore, stop the server, and rename the databases. See \"Restore "
-            "PostgreSQL\" in the server guide."_s);
+            "PostgreSQL\" in the scaling guide."_s);
     const QString databasePath = resolvedPath(options.databaseLocation);
     const QString source = resolvedPath(path);
     if (!QFileInfo(source).isFile())

@@ -13,10 +13,10 @@ namespace {
 constexpr int needsAttentionExitCode = 4;
 constexpr int signInRequiredExitCode = 5;
 
-/// Returns the shell commands under \p heading in the server guide.
+/// Returns the shell commands under \p heading in the scaling guide.
 QString documentedCommands(const QString &heading)
 {
-    const QString guide = QString::fromUtf8(fileContents(QFINDTESTDATA("../../resources/docs/server.md")));
+    const QString guide = QString::fromUtf8(fileContents(QFINDTESTDATA("../../resources/docs/scaling.md")));
     const QStringList blocks =
         guide.section("# "_L1 + heading + u'\n', 1).section("\n#"_L1, 0, 0).split(u"```sh\n"_s);
     QString commands;

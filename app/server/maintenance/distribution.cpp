@@ -21,7 +21,7 @@ Result<void> distributeDatabase(const QString &location,
     if (!database->query("SELECT 1 FROM pg_extension WHERE extname = 'citus'", {})->next() ||
         !database->query("SELECT 1 FROM citus_get_active_worker_nodes()", {})->next())
         return error(u"The database has no Citus workers. Run CREATE EXTENSION citus on each node, and "
-                     "citus_add_node() on the coordinator. See \"Citus\" in the server guide."_s);
+                     "citus_add_node() on the coordinator. See \"Citus\" in the scaling guide."_s);
     TRY(checkPostgresIsUnused(*database)); // A server detects the distribution when it starts.
 
     Transaction transaction(*database, Transaction::Access::Write);

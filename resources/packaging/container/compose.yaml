@@ -1,4 +1,4 @@
-# daybook-server behind Caddy, which obtains and renews the certificate. See resources/docs/server.md.
+# daybook-server behind Caddy, which obtains and renews the certificate. See resources/docs/scaling.md.
 name: daybook
 
 services:
