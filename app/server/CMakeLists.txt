@@ -106,9 +106,7 @@ add_library(daybook_server_options STATIC
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)
-set(web_files app.js dom.js form.js icon.png index.html manifest.webmanifest serviceworker.js store.js style.css sync.js
-  text.js values.js)
-list(TRANSFORM web_files PREPEND web/)
+file(GLOB web_files CONFIGURE_DEPENDS web/*.css web/*.html web/*.js web/*.png web/*.webmanifest)
 qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
 file(GLOB subject_icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/subject-*.svg)
 qt_add_resources(daybook_server_options web_icons PREFIX /web BASE ${PROJECT_SOURCE_DIR}/resources/icons

@@ -1,40 +1,60 @@
 // Shows the state of the store, and connects the page to the form and the sync loop.
 
-import {byId, element, renderIfChanged, setText} from './dom.js';
-import {closeForm, openForm} from './form.js';
+import {accountNotice, saveAsFile} from './accounts.js';
+import {pair} from './api.js';
+import {entryRow, trackerCard} from './cards.js';
+import {byId, element, renderList, setText} from './dom.js';
+import {newEntry} from './entry.js';
+import {EntryForm} from './form.js';
 import * as store from './store.js';
-import {isQueued, pair, startSyncing} from './sync.js';
+import {SyncLoop} from './sync.js';
 import {errorText, language, tr} from './text.js';
-import {formatTimestamp, formatValue, formatValues, toTimestamp} from './values.js';
+import {currentDate, currentTimestamp, formatAge, formatDate, formatValues} from './values.js';
 
 const doubleTapMs = 500;
+const undoMs = 10_000;
+const refreshMs = 20_000;
+const maxClockErrorMs = 300_000;
+/** The age from which an overview is outdated. The sync loop replaces it every minute. */
+const maxOverviewAgeMs = 120_000;
+const initialListLimit = 5;
+const listLimitStep = 20;
 
-let state = {entries: []};
-let syncProblem = '';
-let toastTimer;
-let lastTap = {};
+/** @type {store.Home | undefined} The last state of the store. It is absent without a session. */
+let home;
+let listLimit = initialListLimit;
+/** @type {string | undefined} The tracker whose card lists today's entries. */
+let openListId;
+/** @type {boolean | undefined} The browser has agreed to keep the storage. */
+let isStoragePersistent;
 
-// Set before the first rendering, so that the warning does not move the buttons.
-byId('eviction').hidden = await navigator.storage?.persisted().catch(() => false);
+const sync = new SyncLoop();
+const form = new EntryForm({home: () => home, save: saveForm, onClosed: reload});
 
-const syncNow = startSyncing(error => {
-  syncProblem = error ? errorText(error) : '';
-  reload();
-});
+// --- Actions ---
 
-/** Runs the user's `action`, and shows its error. */
+/**
+ * Runs the user's `action`, shows its error, and sends its changes.
+ * @param {() => Promise<unknown>} action
+ */
 async function attempt(action) {
   setText('error', '');
   try {
     await action();
   } catch (error) {
-    setText('toast', '');
+    hideToast();
     setText('error', errorText(error));
     scrollTo(0, 0);
   }
+  sync.sendNow();
 }
 
-/** Returns true if `target`, or a button of the form that covered it, has just been tapped. */
+let lastTap = {target: '', time: 0};
+
+/**
+ * Returns true if `target`, or a button of the form that covered it, has just been tapped.
+ * @param {string} target
+ */
 function isDoubleTap(target) {
   const isDouble = [target, 'form'].includes(lastTap.target) && performance.now() - lastTap.time < doubleTapMs;
   if (!isDouble)
@@ -42,120 +62,215 @@ function isDoubleTap(target) {
   return isDouble;
 }
 
-/** Stores a new entry, or new content for the rejected `entry`. */
-async function save(accountId, entry, tracker, content) {
-  if (!entry)
-    await store.addEntry(accountId, tracker, content);
-  else if (!await store.correctEntry(entry, tracker, content))
-    throw new RangeError(tr('notEditable'));
-  setText('error', '');
-  setText('toast', tr('saved', tracker.name, formatValues(tracker, content.values)));
+let toastTimer = 0;
+
+function hideToast() {
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(setText, 3000, 'toast', '');
-  syncNow();
+  setText('toast-text', '');
+  byId('undo').hidden = true;
 }
 
-function edit(entry) {
-  const available = state.session.trackers ?? [];
-  const current = available.find(({id}) => id === entry.body.tracker);
-  const trackers = current ? available : [entry.tracker, ...available];
-  openForm({tracker: current ?? entry.tracker, entry, trackers, save: save.bind(null, entry.accountId, entry)});
-}
-
-function trackerRow(accountId, tracker) {
-  const saveNew = save.bind(null, accountId, undefined);
-  const open = element('button', {className: 'tracker'}, tracker.name);
-  open.style.borderLeftColor = tracker.color;
-  open.onclick = () => {
-    const labels = state.entries.filter(({body}) => body.tracker === tracker.id && body.label).map(({body}) => body.label);
-    openForm({tracker, labels: [...new Set(labels.reverse())], save: saveNew});
+/**
+ * @param {Tracker} tracker
+ * @param {Content} content
+ * @param {() => Promise<unknown>} undo
+ */
+function showSaved(tracker, content, undo) {
+  hideToast();
+  setText('error', '');
+  setText('toast-text', tr('saved', tracker.name, formatValues(tracker, content.values).join(' · ')));
+  byId('undo').hidden = false;
+  byId('undo').onclick = () => {
+    if (isDoubleTap('undo'))
+      return;
+    hideToast();
+    attempt(undo);
   };
-  const row = element('div', {className: 'row'}, open);
-  if (tracker.oneTapValue) {
-    const text = formatValue(tracker.fields[0], tracker.oneTapValue);
-    const onclick = () => isDoubleTap(tracker) || attempt(() =>
-      saveNew(tracker, {tracker: tracker.id, values: [tracker.oneTapValue], recordedAt: toTimestamp(new Date())}));
-    const caption = tracker.oneTapValue.number < 0 ? text : `+ ${text}`;
-    row.append(element('button', {className: 'compact primary', ariaLabel: tr('addValue', text, tracker.name), onclick}, caption));
-  }
-  return row;
+  toastTimer = setTimeout(hideToast, undoMs);
 }
 
-function trackerRows({accountId, trackers}) {
-  if (!trackers?.length)
-    return [element('p', {}, tr(trackers ? 'noTrackers' : 'loading'))];
+/**
+ * @param {string} accountId
+ * @param {Tracker} tracker
+ * @param {Content} content
+ * @param {string} [draftTarget]
+ */
+async function addEntry(accountId, tracker, content, draftTarget) {
+  listLimit = initialListLimit;
+  const entry = await store.addEntry(newEntry(accountId, tracker, content), draftTarget);
+  showSaved(tracker, content, () => store.deleteEntry(entry));
+}
+
+/**
+ * @param {Draft} draft
+ * @param {Content} content
+ */
+async function saveForm({accountId, target, tracker, entry}, content) {
+  if (entry) {
+    const previous = await store.editEntry(entry, tracker, content);
+    showSaved(tracker, content, () => store.editEntry(entry, previous.tracker, previous.content));
+  } else {
+    await addEntry(accountId, tracker, content, target);
+  }
+  sync.sendNow();
+  // The next form must not find the removed draft.
+  await reload();
+}
+
+/** @type {import('./cards.js').Actions} */
+const actions = {
+  open: tracker => form.open(tracker),
+  add(tracker, value) {
+    const accountId = home?.session.accountId;
+    const content = {tracker: tracker.id, values: [value], recordedAt: currentTimestamp()};
+    if (accountId && !isDoubleTap(tracker.id))
+      attempt(() => addEntry(accountId, tracker, content));
+  },
+  toggleList({id}) {
+    openListId = openListId === id ? undefined : id;
+    render();
+  },
+  edit(entry) {
+    // Only the entry's own definition is sure to fit its values, but a rejected entry must fit the current one.
+    const current = home?.session.trackers?.find(({id}) => id === entry.content.tracker);
+    form.open(entry.state === 'rejected' && current ? current : entry.tracker, entry);
+  },
+  remove(entry, description) {
+    if (!confirm(tr(entry.state === 'superseded' ? 'confirmDiscardEdit' : 'confirmDeletion', description)))
+      return;
+    hideToast();
+    attempt(() => store.deleteEntry(entry));
+  },
+};
+
+// --- Rendering ---
+
+/** @returns {'pairing' | 'home'} */
+const currentPage = () => home && location.hash === '' ? 'home' : 'pairing';
+
+/**
+ * @param {Session} session
+ * @returns {import('./cards.js').Coverage}
+ */
+function coverageOf({overview}) {
+  if (!overview)
+    return 'phoneOnly';
+  const isRecent = Math.abs(Date.now() - overview.fetchedAt) < maxOverviewAgeMs && overview.date === currentDate();
+  return isRecent && sync.state !== 'failed' ? 'current' : 'outdated';
+}
+
+/** @param {Session} session */
+function isClockWrong({serverTime = 0}) {
+  // Without a response, only a clock that has gone back is recognizable.
+  const errorMs = sync.clockErrorMs ?? Math.min(0, Date.now() - serverTime);
+  return Math.abs(errorMs) > maxClockErrorMs;
+}
+
+/** @param {store.Home} state */
+function renderStatus({session, queuedCount, failedCount}) {
+  const problem = sync.state === 'failed' ? errorText(sync.error) : '';
+  const isStuck = queuedCount > 0 && sync.state === 'failed';
+  const counts = [queuedCount > 0 && tr('queuedCount', queuedCount), failedCount > 0 && tr('rejectedCount', failedCount)];
+  const summary = counts.filter(Boolean).join(' ') || (sync.state === 'online' ? tr('allSent') : '');
+  setText('status', [summary, problem].filter(Boolean).join(' '));
+  byId('status').dataset.state = failedCount > 0 ? 'rejected' : queuedCount > 0 ? 'pending' : sync.state;
+  byId('keep-open').hidden = !isStuck;
+  byId('eviction').hidden = !isStuck || isStoragePersistent === true;
+
+  const coverage = coverageOf(session);
+  const age = formatAge(Date.now() - (session.overview?.fetchedAt ?? Date.now()));
+  setText('age', coverage === 'outdated' ? tr('overviewAge', age) : '');
+  byId('phone-only').hidden = session.canRead !== false;
+  byId('revoked').hidden = session.state !== 'revoked';
+  byId('wrong-clock').hidden = byId('form-wrong-clock').hidden = !isClockWrong(session);
+}
+
+/**
+ * @param {store.Home} state
+ * @returns {import('./dom.js').Item[]}
+ */
+function trackerItems({session, summaries, today}) {
+  const {trackers} = session;
+  if (!trackers?.length) {
+    const text = tr(trackers ? 'noTrackers' : 'loading');
+    return [{data: text, create: () => element('p', {}, text)}];
+  }
+  const coverage = coverageOf(session);
   return trackers.flatMap((tracker, index) => {
+    const summary = /** @type {Summary} */ (summaries.get(tracker.id));
+    const card = trackerCard(tracker, summary, {today, coverage, isListOpen: tracker.id === openListId}, actions);
     const startsGroup = tracker.group && tracker.group !== trackers[index - 1]?.group;
-    return [...startsGroup ? [element('h2', {}, tracker.group)] : [], trackerRow(accountId, tracker)];
+    return startsGroup ? [{data: [tracker.group, index], create: () => element('h2', {}, tracker.group)}, card] : [card];
   });
 }
 
-function entryRow(entry) {
-  const {body} = entry;
-  const {name} = state.session.trackers?.find(({id}) => id === body.tracker) ?? entry.tracker;
-  const values = formatValues(entry.tracker, body.values);
-  const time = formatTimestamp(body.recordedAt);
-  const summary = `${name} ${values}, ${time}`;
-  const badge = entry.deletionKey ? 'deleting' : entry.state;
-  const button = (key, onclick) =>
-    element('button', {id: `${key}-${body.id}`, className: `compact ${key}`, ariaLabel: `${tr(key)}: ${summary}`, onclick}, tr(key));
-  const remove = () => confirm(tr('confirmDeletion', summary)) && attempt(() => store.deleteEntry(entry).then(syncNow));
-  const row = element('li', {className: 'row'},
-    element('div', {},
-      element('strong', {}, name), ` ${values}`,
-      element('small', {className: 'note'}, [body.label, body.note].filter(Boolean).join(' · ')),
-      element('small', {}, `${time} `, element('span', {className: 'badge'}, tr(badge))),
-      entry.error && element('small', {className: 'error'}, tr(entry.error))),
-    badge === 'rejected' && button('edit', () => edit(entry)),
-    badge !== 'deleting' && entry.error !== 'notDeleted' && button('delete', remove));
-  row.dataset.state = badge;
-  return row;
+/**
+ * @param {Draft} draft
+ * @returns {import('./dom.js').Item}
+ */
+function draftNotice({accountId, target, tracker, entry}) {
+  const create = () => element('div', {className: 'notice row draft'},
+    element('span', {}, tr('draft', tracker.name)),
+    element('button', {className: 'compact plain', onclick: () => form.open(tracker, entry)}, tr('continue')));
+  return {data: [accountId, target, tracker.name, entry], create};
 }
 
 function render() {
-  const {session, entries} = state;
-  byId('home').hidden = !session || location.hash !== '';
-  byId('pairing').hidden = !byId('home').hidden;
-  byId('cancel-pairing').hidden = !session;
-  setText('account', session?.username ?? '');
-  setText('pairing-notice', session ? tr('replaceNotice', session.username) : '');
-  if (!session)
+  const page = currentPage();
+  byId('home').hidden = page !== 'home';
+  byId('pairing').hidden = page !== 'pairing';
+  byId('cancel-pairing').hidden = !home;
+  setText('pairing-notice', home ? tr('replaceNotice', home.session.username) : '');
+  if (!home)
     return;
-  const queued = entries.filter(isQueued).length;
-  const rejected = entries.filter(entry => entry.state === 'rejected');
-  const counts = [queued && tr('queuedCount', queued), rejected.length && tr('rejectedCount', rejected.length)];
-  const summary = counts.filter(Boolean).join(' ') || (session.isRevoked ? '' : tr('allSent'));
-  setText('status', `${summary} ${syncProblem} ${tr('onlyWhileOpen')}`);
-  byId('status').classList.toggle('error', rejected.length > 0);
-  byId('revoked').hidden = !session.isRevoked;
-  renderIfChanged('trackers', [session.accountId, session.trackers], () => trackerRows(session));
-  const shown = [...new Set([...rejected, ...entries.filter(entry => entry.state !== 'deleted').reverse()])];
-  renderIfChanged('entries', [shown, session.trackers], () => shown.map(entryRow));
+  const state = home;
+  setText('account', state.session.username);
+  setText('date', formatDate(state.today, {weekday: 'long', month: 'long', day: 'numeric'}));
+  renderStatus(state);
+  renderList('accounts', state.otherAccounts.map(account => accountNotice(account, state.session, attempt)));
+  renderList('drafts', state.drafts.map(draftNotice));
+  renderList('trackers', trackerItems(state));
+  renderList('entries', state.listed.map(entry => entryRow(entry, state, actions)));
+  byId('recent').hidden = state.listed.length === 0;
+  byId('more').hidden = !state.hasMore;
 }
 
-async function reload() {
+async function loadAndRender() {
   try {
-    const loaded = await store.load();
-    if (loaded.session?.accountId !== state.session?.accountId) {
-      closeForm();
-      setText('toast', '');
+    const loaded = await store.loadHome(currentDate(), listLimit);
+    const isOtherAccount = loaded?.session.accountId !== home?.session.accountId;
+    home = loaded;
+    if (isOtherAccount) {
+      form.close();
+      hideToast();
     }
-    state = loaded;
     render();
   } catch (error) {
     setText('error', errorText(error));
   }
 }
 
-/** Asks the browser to keep the storage, and shows a warning until it agrees. */
-async function requestPersistence() {
-  if (state.session)
-    byId('eviction').hidden = await navigator.storage?.persist();
+let runningReload = Promise.resolve();
+/** @type {Promise<void> | undefined} */
+let nextReload;
+
+/** Shows the current state of the store. The calls that arrive during a reload share the next one. */
+function reload() {
+  nextReload ??= runningReload.then(() => {
+    nextReload = undefined;
+    runningReload = loadAndRender();
+    return runningReload;
+  });
+  return nextReload;
 }
+
+// --- Pairing ---
+
+const codeInput = byId('code', HTMLInputElement);
 
 /** Copies the code from the URL. Pairing needs a tap, because a link could lead to another user's account. */
 function readFragment() {
-  byId('code').value = location.hash === '#connect' ? '' : location.hash.slice(1);
+  codeInput.value = location.hash === '#connect' ? '' : location.hash.slice(1);
   setText('pairing-error', '');
   return reload();
 }
@@ -165,43 +280,71 @@ function leavePairing() {
   return readFragment();
 }
 
-async function registerServiceWorker() {
-  const rules = {createScriptURL: () => 'serviceworker.js'};
-  const policy = globalThis.trustedTypes?.createPolicy('worker', rules) ?? rules;
-  const registration = await navigator.serviceWorker.register(policy.createScriptURL(''));
-  await registration.update(); // A new version applies from the next start.
-}
-
-byId('pairing').onsubmit = async event => {
-  event.preventDefault();
+async function connect() {
+  const button = byId('connect', HTMLButtonElement);
   setText('pairing-error', '');
-  byId('connect').disabled = true;
+  button.disabled = true;
   try {
-    await pair(byId('code').value.split('#').pop());
-    syncNow();
+    await pair(codeInput.value.replace(/.*#/, ''));
+    sync.syncNow();
     await leavePairing();
     requestPersistence();
   } catch (error) {
     setText('pairing-error', errorText(error));
   }
-  byId('connect').disabled = false;
+  button.disabled = false;
+}
+
+// --- Start ---
+
+/** Asks the browser to keep the storage. */
+async function requestPersistence() {
+  if (!home)
+    return;
+  isStoragePersistent = await navigator.storage?.persist?.();
+  render();
+}
+
+async function registerServiceWorker() {
+  // The note also appears if the installation is slow or has failed.
+  const noteTimer = setTimeout(() => byId('no-offline').hidden = false, navigator.serviceWorker ? 5000 : 0);
+  navigator.serviceWorker.ready.then(() => {
+    clearTimeout(noteTimer);
+    byId('no-offline').hidden = true;
+  });
+  const rules = {createScriptURL: () => 'serviceworker.js'};
+  const policy = Reflect.get(globalThis, 'trustedTypes')?.createPolicy('worker', rules) ?? rules;
+  const registration = await navigator.serviceWorker.register(policy.createScriptURL(''));
+  await registration.update(); // A new version applies from the next start.
+}
+
+byId('pairing').onsubmit = event => {
+  event.preventDefault();
+  connect();
 };
 byId('cancel-pairing').onclick = leavePairing;
+byId('more').onclick = () => {
+  listLimit += listLimitStep;
+  reload();
+};
+byId('save-file').onclick = () => attempt(async () => home && saveAsFile(home.session));
 for (const id of ['save', 'cancel'])
   byId(id).addEventListener('click', () => isDoubleTap('form'));
 
 document.documentElement.lang = language;
 for (const node of document.querySelectorAll('[data-text]'))
-  node.textContent = tr(node.dataset.text);
+  node.textContent = tr(/** @type {TextKey} */ (node.getAttribute('data-text')));
 store.onChange(reload);
 addEventListener('hashchange', readFragment);
-addEventListener('online', syncNow);
-document.addEventListener('visibilitychange', () => document.hidden || reload().then(syncNow));
-readFragment().then(requestPersistence);
-// The warning also appears if the installation is slow or has failed.
-const offlineWarning = setTimeout(() => byId('no-offline').hidden = false, navigator.serviceWorker ? 5000 : 0);
-navigator.serviceWorker?.ready.then(() => {
-  clearTimeout(offlineWarning);
-  byId('no-offline').hidden = true;
+addEventListener('online', () => sync.syncNow());
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden)
+    return;
+  reload();
+  sync.syncNow();
 });
+// The date and the age of the overview also change without a write.
+setInterval(reload, refreshMs);
+readFragment().then(requestPersistence);
+sync.run(reload);
 registerServiceWorker().catch(() => {});

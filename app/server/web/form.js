@@ -1,192 +1,311 @@
-// The dialog for a new or rejected entry. It keeps the definition with which it was opened, so a value is
+// The dialog for a new or an edited entry. It keeps the definition with which it was opened, so a value is
 // always saved with the unit that the user saw.
 
-import {byId, element, setText} from './dom.js';
-import {errorText, tr} from './text.js';
-import {formatNumber, formatValues, parseThousandths, partsByInput, splitNumber, toTimestamp, unitSymbol} from './values.js';
+import {byId, element, setText, trackerIcon} from './dom.js';
+import {createEditor, reject} from './editors.js';
+import * as store from './store.js';
+import {findDoubts, numberOf} from './summary.js';
+import {Problem, errorText, tr} from './text.js';
+import {currentDate, currentTimestamp, formatDayAndTime, formatValues, toTimestamp} from './values.js';
 
-/** Focuses `input`, and throws a RangeError with `message`. */
-function reject(input, message) {
-  input.ariaInvalid = 'true';
-  input.focus();
-  throw new RangeError(message);
-}
+const maxLabelCodePoints = 64;
+const maxNoteCodePoints = 2000;
+const maxLabelButtons = 6;
+const maxLeadMs = 3_600_000;
 
-/** Returns the text that a number input shows. */
-const shownText = input => input.value || input.placeholder;
+const dialog = byId('editor', HTMLDialogElement);
+const form = byId('entry', HTMLFormElement);
+const trackerSelect = byId('tracker', HTMLSelectElement);
+const labelInput = byId('label', HTMLInputElement);
+const noteInput = byId('note', HTMLTextAreaElement);
+const timeInput = byId('time', HTMLInputElement);
+const saveButton = byId('save', HTMLButtonElement);
 
-function readThousandths(input) {
-  try {
-    return parseThousandths(shownText(input));
-  } catch (error) {
-    return reject(input, error.message);
-  }
-}
+const fieldInputs = () => [...byId('fields').querySelectorAll('input')];
 
 /**
- * Creates an input that shows `initialText` until the first edit. The text is a placeholder, so typing replaces it
- * regardless of the cursor and the selection, which differ between browsers.
+ * @param {HTMLInputElement | HTMLTextAreaElement} input
+ * @param {number} maxCodePoints
  */
-function numberInput(inputMode, initialText) {
-  const input = element('input', {inputMode, placeholder: initialText});
-  input.oninput = () => input.placeholder = '';
-  input.onkeydown = ({key}) => {
-    // Browsers report no deletion in an empty input.
-    if (input.placeholder && ['Backspace', 'Delete'].includes(key))
-      input.dispatchEvent(new InputEvent('input', {bubbles: true, inputType: 'deleteContentBackward'}));
-  };
-  return input;
+function readText(input, maxCodePoints) {
+  const text = input.value.trim().replace(/[\0\ufffe\uffff\p{Surrogate}]/gu, '\ufffd');
+  return [...text].length > maxCodePoints ? reject(input, new Problem('tooLong', maxCodePoints)) : text;
 }
 
-// Each editor takes a field and its number, if any. It returns its `node` and a function `read`, which returns
-// the number or NaN.
-
-function numberEditor(field, number) {
-  let keepsSign = field.spendingIsNegative;
-  let text = number === undefined ? (keepsSign ? '-' : '') : formatNumber(number);
-  const input = numberInput('decimal', text);
-  const show = newText => input[input.value ? 'value' : 'placeholder'] = text = newText;
-  // Replacing the number must neither turn spending into a refund nor undo the sign button.
-  input.addEventListener('input', ({inputType}) => {
-    const isSignDeleted = inputType?.startsWith('delete') && text === `-${input.value}`;
-    if (keepsSign && text.startsWith('-') && !/[-−]/.test(input.value) && !isSignDeleted)
-      show(`-${input.value}`);
-    text = shownText(input);
-  });
-  // Some keypads have no minus key.
-  const sign = element('button', {type: 'button', className: 'compact sign', tabIndex: -1, ariaLabel: tr('changeSign', field.name)}, '±');
-  sign.onclick = () => {
-    keepsSign = true;
-    input.focus();
-    show(text.startsWith('-') ? text.slice(1) : `-${text}`); // Setting a value moves the cursor to its end.
-  };
-  const hint = field.spendingIsNegative && element('small', {}, tr('negativeSpending'));
-  const label = element('label', {}, field.unit ? `${field.name} (${unitSymbol(field.unit)})` : field.name, hint, input);
-  return {node: element('div', {className: 'row'}, label, sign), read: () => readThousandths(input) / 1000};
-}
-
-function partsEditor(field, number) {
-  const sizes = Object.values(partsByInput[field.input]);
-  const labels = splitNumber(number ?? 0, partsByInput[field.input]).map(([name, count]) => {
-    const value = number === undefined ? '' : formatNumber(count);
-    // Whole hours only, because 7.30 could mean 7:30.
-    return element('label', {}, numberInput(name === 'lb' ? 'decimal' : 'numeric', value), element('small', {}, tr(name)));
-  });
-  const read = () => labels.reduce((sum, {control}, index) => {
-    const count = readThousandths(control);
-    if (shownText(control).includes('-') || (sizes[index] > 1 && count % 1000))
-      reject(control, tr('invalidPart'));
-    return count === undefined ? sum : (sum ?? 0) + count * sizes[index];
-  }, undefined) / 1000;
-  return {node: element('fieldset', {}, element('legend', {}, field.name), element('div', {className: 'row'}, ...labels)), read};
-}
-
-function checkEditor(field, number) {
-  const input = element('input', {type: 'checkbox', checked: number === 1});
-  return {node: element('label', {className: 'choice'}, input, field.name), read: () => input.checked ? 1 : NaN};
-}
-
-function ratingEditor(field, number = 0) {
-  const labels = [tr('noRating'), ...field.ratingWords.map((word, index) => `${index + 1} ${word}`)].map((text, point) =>
-    element('label', {className: 'choice'}, element('input', {type: 'radio', name: `rating ${field.key}`, checked: point === number}), text));
-  return {
-    node: element('fieldset', {}, element('legend', {}, field.name), element('div', {className: 'choices'}, ...labels)),
-    read: () => labels.findIndex(({control}) => control.checked) || NaN,
-  };
-}
-
-const editorsByInput = {duration: partsEditor, stones: partsEditor, check: checkEditor, rating: ratingEditor};
-
-/** Shows the fields of `tracker` with the `values` that still fit them. Returns a function that reads the values. */
-function showFields(tracker, values) {
-  const editors = tracker.fields.map(field => {
-    const meaning = {field: field.key, unit: field.unit, scale: field.scale};
-    const value = values.find(other => Object.keys(meaning).every(name => other?.[name] === meaning[name]));
-    return {meaning, ...(editorsByInput[field.input] ?? numberEditor)(field, value?.number)};
-  });
-  setText('title', tracker.name);
-  byId('fields').replaceChildren(...editors.map(({node}) => node));
-  byId('note').rows = tracker.journal ? 6 : 2;
-  return () => editors.map(({meaning, read}) => ({...meaning, number: read()})).filter(({number}) => !Number.isNaN(number));
-}
-
-function readText(id, maxCodePoints) {
-  const text = byId(id).value.trim().replace(/[\0\ufffe\uffff\p{Surrogate}]/gu, '\ufffd');
-  return [...text].length > maxCodePoints ? reject(byId(id), tr('tooLong', maxCodePoints)) : text;
-}
-
-function readTime() {
-  const input = byId('time');
-  const timestamp = input.validity.valid ? toTimestamp(new Date(input.value)) : '';
-  if (!timestamp || !timestamp.startsWith(input.value)) // Daylight saving time skips an hour.
-    reject(input, tr('invalidTime'));
-  if (Date.parse(timestamp) > Date.now() + 3_600_000 && !confirm(tr('confirmFuture')))
-    reject(input, '');
+function readEditedTime() {
+  const timestamp = timeInput.validity.valid ? toTimestamp(new Date(timeInput.value)) : '';
+  // Daylight saving time skips an hour.
+  if (!timestamp || !timestamp.startsWith(timeInput.value))
+    reject(timeInput, new Problem('invalidTime'));
   return timestamp;
 }
 
-/**
- * Opens the form for `tracker`, and closes it after `save(tracker, content)` has succeeded.
- * A rejected `entry` can be moved to one of `trackers`. `labels` are suggestions.
- */
-export function openForm({tracker, entry, trackers = [], labels = [], save}) {
-  const values = entry?.body.values ?? (tracker.fields[0]?.input === 'check' ? [] : [tracker.oneTapValue]);
-  let readValues = showFields(tracker, values);
-  let isTimeEdited = false;
-  setText('original', entry ? tr('original', entry.tracker.name, formatValues(entry.tracker, values)) : '');
-  byId('tracker-row').hidden = !entry;
-  byId('tracker').replaceChildren(...trackers.map(other => element('option', {selected: other === tracker}, other.name)));
-  byId('tracker').onchange = ({target}) => {
-    tracker = trackers[target.selectedIndex];
-    // In another tracker, an equal key and unit can mean something else, such as the opposite sign of spending.
-    readValues = showFields(tracker, tracker.id === entry.body.tracker ? values : []);
+/** @param {string} label */
+function labelButton(label) {
+  const button = element('button', {type: 'button', tabIndex: -1}, label);
+  button.onclick = () => {
+    labelInput.value = labelInput.value === label ? '' : label;
+    labelInput.dispatchEvent(new Event('input', {bubbles: true}));
   };
-  byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
-  byId('label').value = entry?.body.label ?? '';
-  byId('note').value = entry?.body.note ?? '';
-  // A form can stay open for hours. Until the user sets a time, it shows and saves that of the last input.
-  let defaultTime;
-  const refresh = event => {
-    isTimeEdited ||= event?.target === byId('time');
-    defaultTime = entry?.body.recordedAt ?? toTimestamp(new Date());
-    if (!isTimeEdited)
-      byId('time').value = defaultTime.slice(0, 16);
-    setText('entry-error', '');
-    byId('entry').querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
-  };
-  byId('entry').oninput = refresh;
-  refresh();
+  return button;
+}
 
-  byId('entry').onsubmit = async event => {
-    event.preventDefault();
-    byId('save').disabled = true;
+function markChosenLabel() {
+  for (const button of byId('label-buttons').children)
+    button.setAttribute('aria-pressed', String(button.textContent === labelInput.value));
+}
+
+/**
+ * @typedef {object} FormOptions
+ * @property {() => store.Home | undefined} home Returns the current state of the page.
+ * @property {(draft: Draft, content: Content) => Promise<void>} save Stores the entry, and removes the draft.
+ * @property {() => void} onClosed
+ */
+
+export class EntryForm {
+  /** @type {'closed' | 'editing' | 'saving'} */
+  #state = 'closed';
+  /** @type {Draft} Valid unless the form is closed. */
+  #draft = /** @type {Draft} */ ({});
+  /** @type {import('./editors.js').Editor[]} One for each field. */
+  #editors = [];
+  /** @type {Tracker[]} The options of `trackerSelect`. */
+  #trackers = [];
+  #options;
+
+  /** @param {FormOptions} options */
+  constructor(options) {
+    this.#options = options;
+    form.oninput = ({target}) => this.#handleInput(target);
+    form.onsubmit = event => {
+      event.preventDefault();
+      this.#submit();
+    };
+    trackerSelect.onchange = () => this.#changeTracker();
+    byId('cancel').onclick = () => this.#discard();
+    byId('fields').onkeydown = focusNextValueOnEnter;
+    // The Back button and the Escape key close the dialog, and keep the draft.
+    dialog.onclose = () => {
+      if (!dialog.open)
+        this.close();
+    };
+  }
+
+  /**
+   * Opens the form for a new entry of `tracker`, or for `entry`. Continues their draft, if there is one.
+   * @param {Tracker} tracker
+   * @param {Entry} [entry]
+   */
+  open(tracker, entry) {
+    const home = this.#options.home();
+    if (!home)
+      return;
+    const {accountId, trackers = []} = home.session;
+    const target = entry?.recordId ?? tracker.id;
+    const {label = '', note = '', recordedAt = currentTimestamp()} = entry?.content ?? {};
+    const stored = home.drafts.find(draft => draft.target === target);
+    const draft = stored ?? {accountId, target, tracker, entry, inputs: [], label, note, defaultTime: recordedAt};
+    this.#draft = {...draft};
+    this.#state = 'editing';
+
+    const isRejected = entry?.state === 'rejected';
+    const original = isRejected && formatValues(entry.tracker, entry.content.values).join(' · ');
+    setText('original', isRejected ? tr('original', entry.tracker.name, original || '') : '');
+    byId('tracker-row').hidden = !isRejected;
+    const isListed = trackers.some(({id}) => id === draft.tracker.id);
+    this.#trackers = isListed ? trackers : [draft.tracker, ...trackers];
+    trackerSelect.replaceChildren(
+      ...this.#trackers.map(({id, name}) => element('option', {selected: id === draft.tracker.id}, name)));
+
+    labelInput.value = draft.label;
+    noteInput.value = draft.note;
+    timeInput.value = draft.editedTime ?? draft.defaultTime.slice(0, 16);
+    this.#showTracker();
+    for (const [index, input] of fieldInputs().entries()) {
+      Object.assign(input, draft.inputs[index]);
+      input.dispatchEvent(new Event('restore'));
+    }
+    this.#clearError();
+    dialog.showModal();
+    (draft.tracker.subject === 'journal' ? noteInput : fieldInputs()[0])?.focus();
+  }
+
+  /** Closes the form, and keeps its draft. */
+  close() {
+    if (this.#state === 'closed')
+      return;
+    this.#state = 'closed';
+    dialog.close();
+    // The hidden form must not keep the entries of a session that ends.
+    for (const id of ['last-entry', 'labels', 'label-buttons'])
+      byId(id).replaceChildren();
+    this.#options.onClosed();
+  }
+
+  #summary() {
+    return this.#options.home()?.summaries.get(this.#draft.tracker.id);
+  }
+
+  #initialValues() {
+    const {tracker, entry} = this.#draft;
+    // In another tracker, an equal key and unit can mean something else, such as the opposite sign of spending.
+    if (entry)
+      return entry.content.tracker === tracker.id ? entry.content.values : [];
+    return tracker.oneTapValue && tracker.fields[0].input !== 'check' ? [tracker.oneTapValue] : [];
+  }
+
+  #showTracker() {
+    const {tracker, entry} = this.#draft;
+    const values = this.#initialValues();
+    this.#editors = tracker.fields.map(field => createEditor(field, numberOf({values}, field), tracker));
+    byId('title').replaceChildren(trackerIcon(tracker), entry ? tr('editTitle', tracker.name) : tracker.name);
+    byId('fields').replaceChildren(...this.#editors.map(({node}) => node));
+    const isJournal = tracker.subject === 'journal';
+    noteInput.rows = isJournal ? 8 : 2;
+    if (isJournal)
+      byId('fields').before(byId('note-row'));
+    else
+      byId('time-row').before(byId('note-row'));
+
+    const summary = this.#summary();
+    const last = !entry && summary?.isLastKnown ? summary.known[0] : undefined;
+    const lastValues = formatValues(tracker, last?.values ?? []).join(' · ');
+    setText('last-entry', last && lastValues ? tr('lastEntry', lastValues, formatDayAndTime(last.recordedAt, currentDate())) : '');
+    this.#showLabels().catch(error => setText('entry-error', errorText(error)));
+  }
+
+  async #showLabels() {
+    const {accountId, tracker} = this.#draft;
+    byId('label-buttons').replaceChildren();
+    const ownLabels = await store.loadLabels(accountId, tracker);
+    if (this.#state === 'closed' || this.#draft.tracker !== tracker)
+      return;
+    const usedLabels = [...this.#summary()?.labels ?? [], ...ownLabels];
+    const templateLabels = tracker.subject === 'glucose' ? [tr('fasting'), tr('afterMeal')] : [];
+    const labels = [...new Set([...usedLabels, ...templateLabels])];
+    byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
+    byId('label-buttons').replaceChildren(...labels.slice(0, maxLabelButtons).map(labelButton));
+    markChosenLabel();
+  }
+
+  #changeTracker() {
+    this.#draft.tracker = this.#trackers[trackerSelect.selectedIndex];
+    this.#showTracker();
+    this.#handleInput(trackerSelect);
+  }
+
+  #clearError() {
+    setText('entry-error', '');
+    form.querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
+  }
+
+  /** @param {EventTarget | null} source */
+  #handleInput(source) {
+    // A draft that is written during the save would outlive it.
+    if (this.#state !== 'editing')
+      return;
+    const draft = this.#draft;
+    if (source === timeInput) {
+      draft.editedTime = timeInput.value;
+    } else if (!draft.entry && draft.editedTime === undefined) {
+      // A form can stay open for hours. Until the user sets a time, it shows and saves that of the last input.
+      draft.defaultTime = currentTimestamp();
+      timeInput.value = draft.defaultTime.slice(0, 16);
+    }
+    draft.inputs = fieldInputs().map(({value, placeholder, checked}) => ({value, placeholder, checked}));
+    draft.label = labelInput.value;
+    draft.note = noteInput.value;
+    markChosenLabel();
+    this.#clearError();
+    // Saving the entry reports a failure of the storage.
+    store.saveDraft({...draft}).catch(() => {});
+  }
+
+  async #discard() {
+    const {accountId, target, entry, note} = this.#draft;
+    if (note.trim() !== (entry?.content.note ?? '') && !confirm(tr('confirmDiscardNote')))
+      return;
+    const removal = store.removeDraft(accountId, target);
+    this.close();
+    await removal.catch(error => setText('error', errorText(error)));
+  }
+
+  /**
+   * Returns the input. Throws a Problem if it is invalid.
+   * @returns {Content}
+   */
+  #readContent() {
+    const {tracker, defaultTime, editedTime} = this.#draft;
+    const values = tracker.fields.flatMap(({key, unit, scale}, index) => {
+      const number = this.#editors[index].read();
+      return number === undefined ? [] : {field: key, number, unit, scale};
+    });
+    const label = readText(labelInput, maxLabelCodePoints);
+    const note = readText(noteInput, maxNoteCodePoints);
+    if (values.length === 0 && !note)
+      reject(fieldInputs()[0], new Problem('empty'));
+    const recordedAt = editedTime === undefined ? defaultTime : readEditedTime();
+    return {tracker: tracker.id, values, label, note, recordedAt};
+  }
+
+  /**
+   * Asks about anything unusual in `content`. Returns the content to save, or nothing if the user declines.
+   * @param {Content} content
+   */
+  #confirm(content) {
+    const {tracker, entry, editedTime} = this.#draft;
+    const losesValues = entry?.state === 'rejected' && content.values.length < entry.content.values.length;
+    if (losesValues && !confirm(tr('confirmFewerValues')))
+      return undefined;
+    const isInFuture = editedTime !== undefined && Date.parse(content.recordedAt) > Date.now() + maxLeadMs;
+    if (isInFuture && !confirm(tr('confirmFuture')))
+      return undefined;
+
+    const keepsValues = JSON.stringify(content.values) === JSON.stringify(entry?.content.values);
+    if (keepsValues && content.recordedAt === entry?.content.recordedAt)
+      return {...content, confirmed: entry.content.confirmed};
+    const {known = [], ranges = []} = this.#summary() ?? {};
+    // The ranges are in the units of the current fields, which can differ from those of a draft.
+    const current = this.#options.home()?.session.trackers?.find(({id}) => id === tracker.id);
+    const isCurrent = JSON.stringify(current?.fields) === JSON.stringify(tracker.fields);
+    const doubts = findDoubts(tracker, content, {known, ranges: isCurrent ? ranges : []}, entry);
+    if (doubts.length === 0)
+      return content;
+    return confirm([...doubts, tr('confirmUnlikely')].join('\n')) ? {...content, confirmed: true} : undefined;
+  }
+
+  async #submit() {
+    if (this.#state !== 'editing')
+      return;
+    this.#state = 'saving';
+    saveButton.disabled = true;
     try {
-      const content = {tracker: tracker.id, values: readValues(), label: readText('label', 64), note: readText('note', 2000)};
-      if (content.values.length === 0 && !content.note)
-        reject(byId('entry').querySelector('input'), tr('empty'));
-      if (entry && content.values.length < values.length && !confirm(tr('confirmFewerValues')))
-        reject(byId('entry').querySelector('input'), '');
-      await save(tracker, {...content, recordedAt: isTimeEdited ? readTime() : defaultTime});
-      closeForm();
+      const content = this.#confirm(this.#readContent());
+      if (content) {
+        await this.#options.save(this.#draft, content);
+        this.close();
+      } else {
+        fieldInputs()[0].focus();
+      }
     } catch (error) {
       setText('entry-error', errorText(error));
     }
-    byId('save').disabled = false;
-  };
-  byId('editor').showModal();
-  (tracker.journal ? byId('note') : byId('entry').querySelector('input')).focus();
+    saveButton.disabled = false;
+    if (this.#state === 'saving')
+      this.#state = 'editing';
+  }
 }
 
-export const closeForm = () => byId('editor').close();
-
-byId('cancel').onclick = closeForm;
-// Enter moves to the next value, so that it cannot save half of a reading.
-byId('fields').onkeydown = event => {
-  const inputs = [...byId('fields').querySelectorAll('[inputmode]')];
-  const next = inputs.includes(event.target) && inputs[inputs.indexOf(event.target) + 1];
-  if (event.key === 'Enter' && next) {
-    event.preventDefault();
-    next.focus();
-    next.select(); // Like Tab.
-  }
-};
+/**
+ * Prevents Enter from saving half of a reading.
+ * @param {KeyboardEvent} event
+ */
+function focusNextValueOnEnter(event) {
+  const inputs = fieldInputs().filter(input => input.inputMode);
+  const index = inputs.findIndex(input => input === event.target);
+  if (event.key !== 'Enter' || index < 0 || index === inputs.length - 1)
+    return;
+  event.preventDefault();
+  inputs[index + 1].focus();
+  inputs[index + 1].select(); // Like Tab.
+}

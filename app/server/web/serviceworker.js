@@ -1,9 +1,10 @@
 // Serves the page from a cache, so that it starts without a network. The server fills in the two placeholders.
 // An update replaces all files together, and does not touch the entries.
 
-const prefix = `daybook ${registration.scope} `;
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+const prefix = `daybook ${worker.registration.scope} `;
 const cacheName = `${prefix}@VERSION@`;
-const urls = '@FILES@'.split(',').map(name => registration.scope + name);
+const urls = '@FILES@'.split(',').map(name => worker.registration.scope + name);
 
 async function install() {
   const cache = await caches.open(cacheName);
@@ -13,7 +14,7 @@ async function install() {
       throw new Error(`Cannot load ${url}`);
     await cache.put(url, response);
   }
-  await skipWaiting();
+  await worker.skipWaiting();
 }
 
 async function activate() {
@@ -23,9 +24,9 @@ async function activate() {
   }
 }
 
-addEventListener('install', event => event.waitUntil(install()));
-addEventListener('activate', event => event.waitUntil(activate()));
-addEventListener('fetch', event => {
+worker.addEventListener('install', event => event.waitUntil(install()));
+worker.addEventListener('activate', event => event.waitUntil(activate()));
+worker.addEventListener('fetch', event => {
   const [url] = event.request.url.split(/[?#]/);
   if (urls.includes(url))
     event.respondWith(caches.match(url, {cacheName}).then(response => response ?? fetch(event.request)));

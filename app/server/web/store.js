@@ -1,119 +1,334 @@
-// The IndexedDB database, which all tabs share. Each function is one transaction, and rejects with a DOMException.
+// Reads and writes the session, the entries and the drafts. Each exported function is one transaction.
 
-/**
- * @typedef {object} Entry An entry together with its queued operations.
- * @property {string} accountId The only account in which the entry is shown and sent.
- * @property {object} body The body of `POST /v1/phone/entries`. Its `id` is the primary key.
- * @property {object} tracker The definition with which the entry was typed.
- * @property {string} key The idempotency key of the creation.
- * @property {string} [deletionKey] Set if the user has deleted the entry.
- * @property {'pending'|'synced'|'rejected'|'deleting'|'deleted'} state
- * @property {number} revision Counts the changes, so that an outdated response is ignored.
- * @property {number} savedAt Unix milliseconds on the phone's clock.
- * @property {boolean} [wasSent] A request may have reached the server.
- * @property {string} [checkpoint] Of the last acknowledgment.
- * @property {number} [acknowledgedAt] Unix milliseconds on the server's clock.
- * @property {string} [contentHash] The `Daybook-Content-Hash` of the creation.
- * @property {boolean} [isDeletionLost] The deletion is being repeated after a server rollback.
- * @property {boolean} [isMissing] The deletion found no record, because the server has lost the entry.
- * @property {boolean} [isCorrected] The user has edited the entry since its last acknowledgment.
- * @property {string} [error] A key in text.js.
- */
+import {databaseName, dayKey, resultOf, startingWith, transact, withIndexKeys} from './database.js';
+import {afterDeletion, afterEdit, afterMove, failedStates, isEditable, queuedStates} from './entry.js';
+import {randomId} from './ids.js';
+import {maxTodayCount, summarize} from './summary.js';
+import {Problem} from './text.js';
 
-// Several servers can share one origin.
-const databaseName = `daybook ${new URL('.', import.meta.url).pathname}`;
+/** @typedef {import('./database.js').Stores} Stores */
+
 const channel = new BroadcastChannel(databaseName);
 
-/** Calls `listener` after a write in any tab. */
-export const onChange = listener => new BroadcastChannel(databaseName).addEventListener('message', listener);
-
-/** Returns a version 4 UUID (RFC 9562). crypto.randomUUID() would require HTTPS. */
-export function randomId() {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  bytes[6] = bytes[6] & 0x0f | 0x40;
-  bytes[8] = bytes[8] & 0x3f | 0x80;
-  const digits = Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
-  return digits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+/**
+ * Calls `listener` after a write in any tab, except for that of saveDraft().
+ * @param {() => void} listener
+ */
+export function onChange(listener) {
+  new BroadcastChannel(databaseName).addEventListener('message', listener);
 }
 
-const resultOf = request => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
-});
+/** @type {<T>(work: (stores: Stores) => T | Promise<T>) => Promise<T>} */
+const read = work => transact('readonly', work);
 
-/** Returns the result of `work` after the commit has reached the disk. */
-async function transact(mode, work) {
-  // Mobile browsers can close the connection of a page in the background, so keep none.
-  const opening = indexedDB.open(databaseName, 1);
-  opening.onupgradeneeded = () => {
-    opening.result.createObjectStore('settings');
-    opening.result.createObjectStore('entries', {keyPath: 'body.id'}).createIndex('accountId', 'accountId');
-  };
-  const database = await resultOf(opening);
-  try {
-    const transaction = database.transaction(['settings', 'entries'], mode, {durability: 'strict'});
-    const committed = new Promise((resolve, reject) => {
-      transaction.oncomplete = resolve;
-      transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'));
-    });
-    const stores = {settings: transaction.objectStore('settings'), entries: transaction.objectStore('entries')};
-    const [result] = await Promise.all([work(stores), committed]);
-    if (mode === 'readwrite')
-      channel.postMessage(null);
-    return result;
-  } finally {
-    database.close();
+/** @type {typeof read} */
+const write = async work => {
+  const result = await transact('readwrite', work);
+  channel.postMessage(null);
+  return result;
+};
+
+// --- Sessions ---
+
+/** @type {(stores: Stores) => Promise<Session | undefined>} */
+const sessionIn = ({settings}) => resultOf(settings.get('session'));
+
+/** @type {(stores: Stores) => Promise<Record<string, string>>} */
+const usernamesIn = async ({settings}) => await resultOf(settings.get('usernames')) ?? {};
+
+export const loadSession = () => read(sessionIn);
+
+/** Returns the random text that lets the phone repeat a pairing request whose response was lost. */
+export function pairingNonce() {
+  return write(async ({settings}) => {
+    const nonce = await resultOf(settings.get('nonce')) ?? randomId();
+    settings.put(nonce, 'nonce');
+    return nonce;
+  });
+}
+
+/**
+ * Replaces the session, and with it the overview. Keeps the entries and drafts of all accounts.
+ * @param {Session} session
+ */
+export function startSession(session) {
+  return write(async stores => {
+    stores.settings.put({...await usernamesIn(stores), [session.accountId]: session.username}, 'usernames');
+    stores.settings.put(session, 'session');
+  });
+}
+
+/**
+ * Applies `changes` unless another pairing has replaced `session`.
+ * @param {Session} session
+ * @param {Partial<Session>} changes
+ */
+export function updateSession(session, changes) {
+  return write(async stores => {
+    const current = await sessionIn(stores);
+    if (current?.token !== session.token)
+      return;
+    const next = {...current, ...changes};
+    // A late response in another tab must not bring the overview back.
+    if (next.state === 'revoked' || !next.canRead)
+      delete next.overview;
+    stores.settings.put(next, 'session');
+  });
+}
+
+// --- Entries ---
+
+/** @type {(stores: Stores) => Promise<number>} */
+const revisionIn = async ({settings}) => await resultOf(settings.get('revision')) ?? 0;
+
+/** Returns a number that increases with each change of an entry. */
+export const loadRevision = () => read(revisionIn);
+
+/** @type {(stores: Stores, recordId: string) => Promise<Entry | undefined>} */
+const entryIn = ({records}, recordId) => resultOf(records.get(recordId));
+
+/**
+ * @param {Stores} stores
+ * @param {Entry} entry
+ */
+async function putEntry(stores, entry) {
+  const stored = {...entry, revision: await revisionIn(stores) + 1};
+  stores.settings.put(stored.revision, 'revision');
+  stores.records.put(withIndexKeys(stored));
+  return stored;
+}
+
+/**
+ * Returns the oldest `limit` entries in each of `states`, oldest first.
+ * @param {Stores} stores
+ * @param {string} accountId
+ * @param {EntryState[]} states
+ * @param {number} [limit]
+ * @returns {Promise<Entry[]>}
+ */
+async function entriesIn({records}, accountId, states, limit) {
+  const requests = states.map(state => records.index('byState').getAll(startingWith(accountId, state), limit));
+  const lists = await Promise.all(requests.map(resultOf));
+  return lists.flat().sort((a, b) => a.position - b.position);
+}
+
+/** @type {(accountId: string, states: EntryState[]) => Promise<Entry[]>} */
+export const loadEntries = (accountId, states) => read(stores => entriesIn(stores, accountId, states));
+
+/** @type {(accountId: string) => Promise<Entry[]>} */
+export const loadAllEntries = accountId =>
+  read(({records}) => resultOf(records.index('byState').getAll(startingWith(accountId))));
+
+/**
+ * Stores a new entry, and removes the draft `draftTarget` with it, so that the input cannot be saved twice.
+ * @param {Entry} entry
+ * @param {string} [draftTarget]
+ */
+export function addEntry(entry, draftTarget) {
+  return write(async stores => {
+    if (draftTarget)
+      stores.drafts.delete([entry.accountId, draftTarget]);
+    return putEntry(stores, {...entry, position: await revisionIn(stores) + 1});
+  });
+}
+
+/**
+ * Replaces the content of `entry`, and removes its draft. Returns the previous state.
+ * @param {Entry} entry
+ * @param {Tracker} tracker
+ * @param {Content} content
+ */
+export function editEntry({accountId, recordId}, tracker, content) {
+  return write(async stores => {
+    const current = await entryIn(stores, recordId);
+    if (current?.accountId !== accountId || !isEditable(current))
+      throw new Problem('notEditable');
+    stores.drafts.delete([accountId, recordId]);
+    await putEntry(stores, afterEdit(current, tracker, content));
+    return current;
+  });
+}
+
+/** @param {Entry} entry */
+export function deleteEntry({accountId, recordId}) {
+  return write(async stores => {
+    const current = await entryIn(stores, recordId);
+    if (current?.accountId !== accountId)
+      return;
+    stores.drafts.delete([accountId, recordId]);
+    const next = afterDeletion(current);
+    if (next)
+      await putEntry(stores, next);
+    else
+      stores.records.delete(recordId);
+  });
+}
+
+/**
+ * Replaces `entry` with `next`, or removes it for null. Does nothing if the user or another tab has changed the entry.
+ * @param {Entry} entry
+ * @param {Entry | null} next
+ * @returns {Promise<Entry | undefined>} The stored entry, if it was replaced.
+ */
+export function replaceEntry(entry, next) {
+  return write(async stores => {
+    const current = await entryIn(stores, entry.recordId);
+    if (current?.revision !== entry.revision)
+      return undefined;
+    if (next)
+      return putEntry(stores, next);
+    stores.records.delete(entry.recordId);
+    return undefined;
+  });
+}
+
+// --- Other accounts ---
+
+/**
+ * Moves the entries of `moves` that are still unchanged to the account `accountId`.
+ * @param {{entry: Entry, trackerId: string}[]} moves
+ * @param {string} accountId
+ */
+export function moveEntries(moves, accountId) {
+  return write(async stores => {
+    for (const {entry, trackerId} of moves) {
+      const current = await entryIn(stores, entry.recordId);
+      if (current?.revision === entry.revision)
+        await putEntry(stores, afterMove(current, accountId, trackerId));
+    }
+  });
+}
+
+/**
+ * Removes the entries and drafts of an account from the phone, unless the phone is connected to it.
+ * @param {string} accountId
+ */
+export function removeAccount(accountId) {
+  return write(async stores => {
+    if ((await sessionIn(stores))?.accountId === accountId)
+      return;
+    for (const key of await resultOf(stores.records.index('byState').getAllKeys(startingWith(accountId))))
+      stores.records.delete(key);
+    stores.drafts.delete(startingWith(accountId));
+    const usernames = await usernamesIn(stores);
+    delete usernames[accountId];
+    stores.settings.put(usernames, 'usernames');
+  });
+}
+
+/**
+ * @param {Stores} stores
+ * @param {Session} session
+ */
+async function otherAccountsIn(stores, session) {
+  /** @type {OtherAccount[]} */
+  const accounts = [];
+  for (const [accountId, username] of Object.entries(await usernamesIn(stores))) {
+    if (accountId === session.accountId)
+      continue;
+    const entryCount = await resultOf(stores.records.index('listed').count(startingWith(accountId)));
+    if (entryCount > 0)
+      accounts.push({accountId, username, entryCount});
   }
+  return accounts;
 }
 
-/** Returns the session, if any, and the entries of its account, oldest first. */
-export const load = () => transact('readonly', async ({settings, entries}) => {
-  const session = await resultOf(settings.get('session'));
-  const own = session ? await resultOf(entries.index('accountId').getAll(session.accountId)) : [];
-  return {session, entries: own.sort((a, b) => a.savedAt - b.savedAt)};
-});
+// --- Drafts ---
 
-/** Replaces the setting `name` with the result of `change`, and returns it. */
-export const updateSetting = (name, change) => transact('readwrite', async ({settings}) => {
-  const value = change(await resultOf(settings.get(name)));
-  settings.put(value, name);
-  return value;
-});
+/** @param {Draft} draft */
+export const saveDraft = draft => transact('readwrite', ({drafts}) => void drafts.put(draft), 'relaxed');
 
-/** Applies `changes` unless another pairing has replaced `session`. */
-export const updateSession = (session, changes) =>
-  updateSetting('session', current => current?.token === session.token ? {...current, ...changes} : current);
+/** @type {(accountId: string, target: string) => Promise<void>} */
+export const removeDraft = (accountId, target) => write(({drafts}) => void drafts.delete([accountId, target]));
 
-/** Stores and queues a new entry. `content` has all members of Entry.body except for the id. */
-export const addEntry = (accountId, tracker, content) => transact('readwrite', ({entries}) => {
-  const body = {...content, id: randomId()};
-  entries.add({accountId, tracker, body, key: randomId(), state: 'pending', revision: 0, savedAt: Date.now()});
-});
+// --- The home page ---
 
-/** Calls `change` with the stored state of `entry`. It returns new properties, null to remove, or false to skip. */
-const changeEntry = (entry, change) => transact('readwrite', async ({entries}) => {
-  const current = await resultOf(entries.get(entry.body.id));
-  const changes = current && change(current);
-  const changed = changes && {...current, ...changes, revision: current.revision + 1};
-  if (changed)
-    entries.put(changed);
-  else if (changed === null)
-    entries.delete(entry.body.id);
-  return changed;
-});
+/**
+ * @param {Stores} stores
+ * @param {Session} session
+ * @param {Tracker} tracker
+ * @param {string} today
+ */
+async function summaryIn(stores, {accountId, overview}, tracker, today) {
+  const byTime = stores.records.index('byTime');
+  const prefix = [accountId, tracker.id];
+  const earlierDays = IDBKeyRange.bound([...prefix, dayKey(today), []], [...prefix, []]);
+  /** @type {Entry[][]} */
+  const [ofToday, earlier] = await Promise.all([
+    resultOf(byTime.getAll(startingWith(...prefix, dayKey(today)), maxTodayCount + 1)),
+    resultOf(byTime.getAll(earlierDays, 1)),
+  ]);
+  const own = new Map([...ofToday, ...earlier].map(entry => [entry.recordId, entry]));
 
-/** Applies `changes`, or removes `entry` for null. Returns the new state, which is falsy if `entry` was outdated. */
-export const updateEntry = (entry, changes) =>
-  changeEntry(entry, current => current.revision === entry.revision && changes);
+  // The overview can list entries that this phone has since deleted or moved to another day.
+  const remote = overview?.trackers.find(({id}) => id === tracker.id);
+  const otherIds = [...remote?.today ?? [], ...remote?.last ? [remote.last] : []].map(({id}) => id).filter(id => !own.has(id));
+  for (const entry of await Promise.all(otherIds.map(id => entryIn(stores, id)))) {
+    if (entry?.accountId === accountId)
+      own.set(entry.recordId, entry);
+  }
+  return summarize(tracker, [...own.values()], overview, today);
+}
 
-/** Queues a rejected entry with new content. It keeps its id and key, so it cannot be added twice. */
-export const correctEntry = (entry, tracker, content) => changeEntry(entry, current => current.state === 'rejected' &&
-  {tracker, body: {...content, id: entry.body.id}, state: 'pending', isCorrected: true, error: ''});
+/**
+ * Returns the labels of the newest entries that this phone has recorded for `tracker`.
+ * @param {string} accountId
+ * @param {Tracker} tracker
+ */
+export function loadLabels(accountId, tracker) {
+  return read(async ({records}) => {
+    /** @type {Entry[]} */
+    const entries = await resultOf(records.index('byTime').getAll(startingWith(accountId, tracker.id), maxTodayCount));
+    return entries.flatMap(({content}) => content.label || []);
+  });
+}
 
-/** Queues the deletion of `entry`. A creation in flight finishes first, because it could overtake the deletion. */
-export const deleteEntry = entry => changeEntry(entry, current => {
-  if (!current.wasSent)
-    return null;
-  const state = current.state === 'pending' ? 'pending' : 'deleting';
-  return !current.deletionKey && {state, deletionKey: randomId(), isDeletionLost: false, error: ''};
-});
+/**
+ * @typedef {object} Home
+ * @property {Session} session
+ * @property {string} today
+ * @property {Map<string, Summary>} summaries By tracker id.
+ * @property {Entry[]} listed Failed entries, and then the newest entries.
+ * @property {boolean} hasMore There are more entries than `listed`.
+ * @property {number} queuedCount
+ * @property {number} failedCount
+ * @property {Draft[]} drafts
+ * @property {OtherAccount[]} otherAccounts
+ */
+
+/**
+ * Returns the content of the home page, or nothing without a session. Reads a bounded number of entries.
+ * @param {string} today
+ * @param {number} listLimit
+ * @returns {Promise<Home | undefined>}
+ */
+export function loadHome(today, listLimit) {
+  return read(async stores => {
+    const session = await sessionIn(stores);
+    if (!session)
+      return undefined;
+    const {accountId, trackers = []} = session;
+
+    /** @param {EntryState[]} states */
+    const count = async states => {
+      const requests = states.map(state => stores.records.index('byState').count(startingWith(accountId, state)));
+      return (await Promise.all(requests.map(resultOf))).reduce((sum, part) => sum + part);
+    };
+    const [summaries, failed, newest, queuedCount, failedCount, drafts, otherAccounts] = await Promise.all([
+      Promise.all(trackers.map(tracker => summaryIn(stores, session, tracker, today))),
+      entriesIn(stores, accountId, failedStates, listLimit + 1),
+      resultOf(stores.records.index('listed').getAll(startingWith(accountId), listLimit + 1)),
+      count(queuedStates),
+      count(failedStates),
+      resultOf(stores.drafts.getAll(startingWith(accountId))),
+      otherAccountsIn(stores, session),
+    ]);
+    const listed = [...failed, ...newest.filter(({state}) => !failedStates.includes(state))];
+    return {
+      session, today, queuedCount, failedCount, drafts, otherAccounts,
+      summaries: new Map(trackers.map(({id}, index) => [id, summaries[index]])),
+      listed: listed.slice(0, listLimit),
+      hasMore: listed.length > listLimit,
+    };
+  });
+}

@@ -1,196 +1,270 @@
-// Pairs the phone and sends its queue. See "Phones" in protocol.md.
+// Sends the queue, and downloads the trackers and the overview. See "Phones" in protocol.md.
 // Tabs need no lock: every request is idempotent, and the store ignores outdated responses.
 
+import {remainingDelayMs, send} from './api.js';
+import * as transitions from './entry.js';
 import * as store from './store.js';
+import {Problem} from './text.js';
+import {currentDate} from './values.js';
 
-const timeoutMs = 15_000;
-const maxBackoffMs = 60_000;
+/** @typedef {import('./api.js').Reply} Reply */
+
+/**
+ * The next state of an entry, or the reason why it stays queued.
+ * @typedef {Entry | 'overQuota' | 'unreachable'} Outcome
+ */
+
+const intervalMs = 60_000;
 const retentionMs = 30 * 86_400_000;
 const checkpointsPerRequest = 100;
 
-/** A failure that ends a round of syncing. The message is a key in text.js. */
-class SyncError extends Error {}
+/** @type {(reply: Reply) => transitions.Receipt} */
+const receiptOf = ({header, time}) =>
+  ({checkpoint: header('Daybook-Checkpoint'), contentHash: header('Daybook-Content-Hash'), time});
 
-export const isQueued = entry => entry.state === 'pending' || entry.state === 'deleting';
-
-/** Sends a request. `status` is 0 unless the response is complete and from a Daybook server. */
-async function request(method, path, headers, body) {
-  try {
-    const response = await fetch(`../v1/phone/${path}`, {
-      method, body: JSON.stringify(body), headers: {'Content-Type': 'application/json', ...headers},
-      redirect: 'error', signal: AbortSignal.timeout(timeoutMs),
-    });
-    const header = name => response.headers.get(name);
-    const status = header('Daybook-Protocol') ? response.status : 0;
-    const time = Date.parse(header('Date')) || Date.now();
-    const retryAfter = header('Retry-After'); // Seconds or a date; see RFC 9110, section 10.2.3.
-    const delayMs = /^\d+$/.test(retryAfter) ? retryAfter * 1000 : Date.parse(retryAfter) - time;
-    return {status, header, time, delayMs, json: status && status !== 204 ? await response.json() : {}};
-  } catch {
-    throw new SyncError('unreachable');
-  }
-}
-
-/** Exchanges `code` for a session, which replaces the current one. Keeps the entries of all accounts. */
-export async function pair(code) {
-  const nonce = await store.updateSetting('nonce', stored => stored ?? store.randomId());
-  const previousToken = (await store.load()).session?.token;
-  const {status, json} = await request('POST', 'session', {}, {code, nonce, previousToken});
-  if (status !== 201)
-    throw new SyncError({401: 'invalidCode', 429: 'tooManyCodes'}[status] ?? 'unreachable');
-  await store.updateSetting('session', () => ({...json.account, token: json.token}));
-}
-
-/** Returns the rest of the delay from `Retry-After`. Setting the clock back ends it. */
-const remainingDelayMs = ({delay}) => delay && Date.now() >= delay.from ? Math.max(0, delay.until - Date.now()) : 0;
-
-/** Sends a request for `session`, and handles the failures that affect all requests. */
-async function authorized(session, method, path, headers, body) {
-  const {session: current} = await store.load();
-  if (current?.token !== session.token)
-    throw new SyncError('');
-  if (remainingDelayMs(current) > 0)
-    throw new SyncError(current.delay.reason);
-  const credentials = {'Authorization': `Bearer ${session.token}`, 'Daybook-Account': session.accountId};
-  const response = await request(method, path, {...headers, ...credentials}, body);
-  // The quota does not delay downloads and deletions.
-  if (response.delayMs > 0 && response.json.code !== 'QUOTA_EXCEEDED') {
-    const reason = response.json.code === 'ACCOUNT_DISABLED' ? 'disabled' : 'busy';
-    const until = Date.now() + Math.min(response.delayMs, 86_400_000);
-    await store.updateSession(session, {delay: {from: Date.now(), until, reason}});
-    throw new SyncError(reason);
-  }
-  if (response.status === 401) {
-    await store.updateSession(session, {isRevoked: true});
-    throw new SyncError('');
-  }
-  return response.header('Daybook-Account') === session.accountId ? response : {...response, status: 0, json: {}};
-}
-
-/** Queues the `entries` that the server has lost, removes the expired ones, and returns the trackers. */
-async function verify(session, entries) {
-  const headers = entries.length > 0 ? {'Daybook-Checkpoint': entries.map(entry => entry.checkpoint).join()} : {};
-  const {status, header, json, time} = await authorized(session, 'GET', 'definitions', headers);
-  const lost = status === 409 ? header('Daybook-Lost-Checkpoints')?.split(/, */) : undefined;
-  if (status !== 200 && !lost)
-    throw new SyncError(status === 422 ? 'tooManyTrackers' : 'unreachable');
-  for (const entry of entries) {
-    const isDeletionLost = entry.isDeletionLost || entry.state === 'deleted';
-    if (lost?.includes(entry.checkpoint))
-      await store.updateEntry(entry, {state: 'pending', checkpoint: '', isDeletionLost});
-    else if (!isQueued(entry) && time - entry.acknowledgedAt > retentionMs)
-      await store.updateEntry(entry, null);
-  }
-  return json.trackers;
-}
-
-const acknowledgment = ({header, time}) =>
-  ({checkpoint: header('Daybook-Checkpoint'), acknowledgedAt: time, isMissing: false, isCorrected: false, error: ''});
-
-const overQuota = Symbol('overQuota');
-
-/** Returns the changes for `entry`, `overQuota` if the account is full, or nothing if the outcome is unknown. */
-async function sendCreation(session, entry) {
-  const response = await authorized(session, 'POST', 'entries', {'Idempotency-Key': entry.key}, entry.body);
-  const {status, header, json} = response;
-  // 410 means that the server has the entry or its tombstone, and has left it unchanged.
-  if (json.id || status === 410) {
-    const contentHash = header('Daybook-Content-Hash') ?? entry.contentHash;
-    const error = status === 410 && entry.isCorrected ? 'notCorrected' : '';
-    return {...acknowledgment(response), contentHash, state: entry.deletionKey ? 'deleting' : 'synced', error};
-  }
-  if (json.code === 'QUOTA_EXCEEDED')
-    return entry.deletionKey ? {state: 'deleting'} : overQuota;
-  if (json.retryable !== false)
-    return undefined;
-  const errors = {'/tracker': 'rejectedTracker', '/values': 'rejectedValues'};
-  const error = errors[json.errors?.[0]?.pointer] ?? 'rejectedOther';
-  return entry.deletionKey ? {state: 'deleting'} : {state: 'rejected', error};
-}
-
-/** Works like sendCreation(). */
-async function sendDeletion(session, entry) {
-  // Without the hash, the deletion cannot remove an entry that another device has restored.
-  const hash = entry.isDeletionLost ? '' : entry.contentHash ?? '';
-  const headers = {'Idempotency-Key': entry.deletionKey, 'Daybook-Content-Hash': hash};
-  const response = await authorized(session, 'DELETE', `entries/${entry.body.id}`, headers);
-  if (response.status === 412)
-    return {...acknowledgment(response), state: 'synced', deletionKey: '', error: entry.isDeletionLost ? 'deletionLost' : 'notDeleted'};
-  const isMissing = response.status === 404 && Boolean(entry.acknowledgedAt);
-  return [204, 404, 410].includes(response.status) ? {...acknowledgment(response), state: 'deleted', isMissing} : undefined;
-}
-
-/** Checks for a rollback, updates the trackers, and attempts each queued operation once. */
-async function syncOnce({session, entries}) {
-  const unverified = entries.filter(entry => entry.checkpoint);
-  let trackers;
-  do
-    trackers = await verify(session, unverified.splice(0, checkpointsPerRequest));
-  while (unverified.length > 0);
-  trackers ??= await verify(session, []);
-  if (session.isRevoked || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
-    // The cause of a rejection may have ended, such as a tracker that the server had lost.
-    for (const entry of entries.filter(({state}) => state === 'rejected'))
-      await store.updateEntry(entry, {state: 'pending', error: ''});
-    await store.updateSession(session, {trackers, isRevoked: false});
-  }
-
-  let hasFailed = false;
-  let isOverQuota = false;
-  const current = (await store.load()).entries.filter(({accountId}) => accountId === session.accountId);
-  for (let entry of current) {
-    if (isOverQuota && !entry.deletionKey)
-      continue;
-    if (!entry.wasSent)
-      entry = await store.updateEntry(entry, {wasSent: true});
-    while (entry && isQueued(entry)) {
-      const changes = await (entry.state === 'pending' ? sendCreation : sendDeletion)(session, entry);
-      if (changes === overQuota) {
-        isOverQuota = true;
-        break;
-      }
-      hasFailed ||= !changes;
-      entry = changes && await store.updateEntry(entry, changes);
-    }
-  }
-  // Without a tombstone on the server, another device can still upload a lost entry.
-  for (const entry of current.filter(({state, isMissing}) => state === 'deleted' && isMissing)) {
-    const changes = await sendDeletion(session, entry);
-    if (changes && !changes.isMissing)
-      await store.updateEntry(entry, changes);
-  }
-  if (hasFailed)
-    throw new SyncError('unreachable');
-  if (isOverQuota)
-    throw new SyncError('overQuota');
+/**
+ * @param {Entry} entry
+ * @param {string} key
+ * @param {string[]} hashes
+ */
+function headersFor(entry, key, hashes = []) {
+  /** @type {Record<string, string>} */
+  const headers = {'Idempotency-Key': key};
+  if (hashes.length > 0)
+    headers['Daybook-Content-Hash'] = hashes.join();
+  if (entry.originAccountId !== entry.accountId)
+    headers['Daybook-Origin-Account'] = entry.originAccountId;
+  return headers;
 }
 
 /**
- * Syncs periodically, with a backoff after failures. Calls `report` after each round with its error, if any.
- * @returns a function that requests a round now.
+ * Handles the responses that mean the same for a creation and an update.
+ * @param {Entry} entry
+ * @param {Reply} reply
+ * @returns {Outcome}
  */
-export function startSyncing(report) {
-  let wake;
-  (async () => {
-    for (let failures = 0; ;) {
-      const woken = new Promise(resolve => wake = resolve);
-      let delayMs = maxBackoffMs;
-      try {
-        const state = await store.load();
-        if (state.session)
-          await syncOnce(state);
-        failures = 0;
-        report();
-      } catch (error) {
-        const {session = {}} = await store.load().catch(() => ({}));
-        if (error.message !== 'overQuota')
-          delayMs = remainingDelayMs(session) || Math.min(1000 * 2 ** failures++, maxBackoffMs) * (1 - Math.random() / 2);
-        report(error);
+function outcomeOfWrite(entry, reply) {
+  const {id, code, retryable, errors} = reply.json;
+  if (id)
+    return transitions.afterWrite(entry, receiptOf(reply), entry.request?.editCount ?? 0);
+  if (code === 'QUOTA_EXCEEDED')
+    return entry.deletionKey ? transitions.afterRejection(entry, 'overQuota') : 'overQuota';
+  if (retryable !== false)
+    return 'unreachable';
+  /** @type {Record<string, TextKey>} */
+  const errorsByPointer = {'/tracker': 'rejectedTracker', '/values': 'rejectedValues'};
+  return transitions.afterRejection(entry, errorsByPointer[errors?.[0]?.pointer] ?? 'rejectedOther');
+}
+
+/** @typedef {(session: Session, entry: Entry, request: NonNullable<Entry['request']>) => Promise<Outcome>} Writer */
+
+/** @type {Writer} */
+async function sendCreation(session, entry, {key, content}) {
+  const reply = await send(session, 'POST', 'entries', headersFor(entry, key), {...content, id: entry.id});
+  // The server has the entry or its tombstone, possibly without any of the edits.
+  if (reply.status === 410)
+    return transitions.afterWrite(entry, receiptOf(reply), 0);
+  return outcomeOfWrite(entry, reply);
+}
+
+/** @type {Writer} */
+async function sendUpdate(session, entry, {key, content}) {
+  const headers = headersFor(entry, key, entry.hashes);
+  const reply = await send(session, 'PUT', `entries/${entry.id}`, headers, {...content, id: entry.id});
+  if (reply.status === 404 && reply.json.code === 'ENTRY_NOT_FOUND')
+    return transitions.requeued(entry);
+  if (reply.status === 410)
+    return transitions.afterUpdateConflict(entry, 'editOfDeleted');
+  if (reply.status === 412)
+    return transitions.afterUpdateConflict(entry, 'editSuperseded');
+  return outcomeOfWrite(entry, reply);
+}
+
+/** @type {(session: Session, entry: Entry) => Promise<Outcome>} */
+async function sendDeletion(session, entry) {
+  // Without the hashes, the deletion cannot remove an entry that another device has restored.
+  const headers = headersFor(entry, entry.deletionKey ?? '', entry.isDeletionLost ? [] : entry.hashes);
+  const reply = await send(session, 'DELETE', `entries/${entry.id}`, headers);
+  if (reply.status === 412)
+    return transitions.afterDeletionConflict(entry, receiptOf(reply));
+  if (![204, 404, 410].includes(reply.status))
+    return 'unreachable';
+  return transitions.afterServerDeletion(entry, receiptOf(reply), reply.status !== 404);
+}
+
+/** @type {(session: Session, entry: Entry) => Promise<Outcome>} */
+async function advance(session, entry) {
+  if (entry.state === 'deleting')
+    return sendDeletion(session, entry);
+  if (!entry.request)
+    return transitions.withRequest(entry);
+  return (entry.state === 'creating' ? sendCreation : sendUpdate)(session, entry, entry.request);
+}
+
+/**
+ * Attempts each queued operation once. Returns the reasons why some stay queued.
+ * @param {Session} session
+ */
+async function sendQueue(session) {
+  /** @type {Set<TextKey>} */
+  const failures = new Set();
+  for (const queued of await store.loadEntries(session.accountId, transitions.queuedStates)) {
+    if (failures.has('overQuota') && !queued.deletionKey)
+      continue;
+    /** @type {Entry | undefined} */
+    let entry = queued;
+    while (entry && transitions.isQueued(entry)) {
+      /** @type {Outcome} */
+      const outcome = await advance(session, entry);
+      if (typeof outcome === 'string') {
+        failures.add(outcome);
+        break;
       }
-      const timer = setTimeout(wake, delayMs);
-      await woken;
-      clearTimeout(timer);
+      entry = await store.replaceEntry(entry, outcome);
     }
-  })();
-  return () => wake();
+  }
+  return failures;
+}
+
+/**
+ * Queues the entries that the server has lost in a rollback, and removes the expired ones.
+ * @param {Session} session
+ */
+async function verify(session) {
+  const unverified = (await store.loadAllEntries(session.accountId)).filter(entry => entry.checkpoint);
+  while (unverified.length > 0) {
+    const entries = unverified.splice(0, checkpointsPerRequest);
+    const headers = {'Daybook-Checkpoint': entries.map(entry => entry.checkpoint).join()};
+    const {status, header, time} = await send(session, 'GET', 'definitions', headers);
+    const lost = status === 409 ? header('Daybook-Lost-Checkpoints')?.split(/, */) : undefined;
+    if (status !== 200 && !lost)
+      throw new Problem('unreachable');
+    for (const entry of entries) {
+      const isSettled = entry.state === 'synced' || entry.state === 'deleted';
+      if (lost?.includes(entry.checkpoint ?? ''))
+        await store.replaceEntry(entry, transitions.requeued(entry));
+      else if (isSettled && time - (entry.acknowledgedAt ?? time) > retentionMs)
+        await store.replaceEntry(entry, null);
+      else if (entry.state === 'deleted' && entry.isMissing)
+        await repeatDeletion(session, entry);
+    }
+  }
+}
+
+/**
+ * Deletes `entry` again. Without a tombstone on the server, another device can still upload it.
+ * @param {Session} session
+ * @param {Entry} entry
+ */
+async function repeatDeletion(session, entry) {
+  const outcome = await sendDeletion(session, entry);
+  if (typeof outcome !== 'string' && !outcome.isMissing)
+    await store.replaceEntry(entry, outcome);
+}
+
+/**
+ * Returns whether the phone may read entries, and how far its clock is ahead of the server's.
+ * @param {Session} session
+ */
+async function downloadTrackers(session) {
+  const {status, json: {trackers, canRead}, time} = await send(session, 'GET', 'definitions');
+  if (status !== 200)
+    throw new Problem(status === 422 ? 'tooManyTrackers' : 'unreachable');
+  /** @type {Partial<Session>} */
+  const changes = {state: 'active', trackers, canRead, serverTime: time};
+  if (session.state === 'revoked' || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
+    // The cause of a rejection may have ended, such as a tracker that the server had lost.
+    for (const entry of await store.loadEntries(session.accountId, ['rejected']))
+      await store.replaceEntry(entry, transitions.requeued(entry));
+    // The ranges are in the units of the previous fields.
+    const {overview} = session;
+    changes.overview = overview && {...overview, trackers: overview.trackers.map(tracker => ({...tracker, ranges: []}))};
+  }
+  const clockErrorMs = Date.now() - time;
+  await store.updateSession(session, changes);
+  return {canRead, clockErrorMs};
+}
+
+/** @param {Session} session */
+async function downloadOverview(session) {
+  const revision = await store.loadRevision();
+  const date = currentDate();
+  const {status, json} = await send(session, 'GET', `overview?date=${date}`);
+  if (status === 200)
+    await store.updateSession(session, {overview: {trackers: json.trackers, date, revision, fetchedAt: Date.now()}});
+  else if (status === 403)
+    await store.updateSession(session, {canRead: false});
+  else
+    throw new Problem('unreachable');
+}
+
+/** Syncs periodically, with a backoff after failures. */
+export class SyncLoop {
+  /** @type {'starting' | 'online' | 'failed'} The result of the last round. */
+  state = 'starting';
+  /** @type {unknown} The cause of the state `failed`. */
+  error;
+  /** @type {number | undefined} How far the phone's clock was ahead of the server's at the last download. */
+  clockErrorMs;
+
+  /** Verification reads all entries, so a round after a tap skips it. */
+  #isVerificationDue = true;
+  #wake = () => {};
+
+  /** Requests a round that sends the queue. */
+  sendNow() {
+    this.#wake();
+  }
+
+  /** Requests a round that also checks for a server rollback. */
+  syncNow() {
+    this.#isVerificationDue = true;
+    this.#wake();
+  }
+
+  /** @param {() => void} onRound Called after each round. */
+  async run(onRound) {
+    setInterval(() => this.syncNow(), intervalMs);
+    let failureCount = 0;
+    for (;;) {
+      const woken = new Promise(resolve => this.#wake = () => resolve(undefined));
+      let retryTimer;
+      try {
+        await this.#syncOnce();
+        failureCount = 0;
+        this.error = undefined;
+      } catch (error) {
+        this.state = 'failed';
+        this.error = error;
+        const backoffMs = Math.min(1000 * 2 ** failureCount++, intervalMs) * (1 - Math.random() / 2);
+        const session = await store.loadSession().catch(() => undefined);
+        if (!(error instanceof Problem && error.key === 'overQuota'))
+          retryTimer = setTimeout(this.#wake, remainingDelayMs(session) || backoffMs);
+      }
+      onRound();
+      await woken;
+      clearTimeout(retryTimer);
+    }
+  }
+
+  async #syncOnce() {
+    const session = await store.loadSession();
+    if (!session)
+      return;
+    const {canRead, clockErrorMs} = await downloadTrackers(session);
+    this.clockErrorMs = clockErrorMs;
+    if (this.#isVerificationDue) {
+      this.#isVerificationDue = false;
+      await verify(session).catch(error => {
+        this.#isVerificationDue = true;
+        throw error;
+      });
+    }
+    const failures = await sendQueue(session);
+    if (canRead)
+      await downloadOverview(session);
+    if (failures.size > 0)
+      throw new Problem(failures.has('unreachable') ? 'unreachable' : 'overQuota');
+    this.state = 'online';
+  }
 }

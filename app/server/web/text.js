@@ -5,8 +5,8 @@ export const texts = {
   connectHelp: ['To get a code, choose Account > Add Phone in Daybook on your computer.', '코드를 받으려면 컴퓨터의 Daybook에서 계정 > 휴대전화 추가를 선택하세요.'],
   installHelp: ['To use Daybook from the home screen, first add this page to it in the browser’s menu. Then open it there and type the code.',
     '홈 화면에서 사용하려면 먼저 브라우저 메뉴에서 이 페이지를 홈 화면에 추가하세요. 그런 다음 홈 화면에서 열고 코드를 입력하세요.'],
-  replaceNotice: ['If the code belongs to another account, the entries of %1 stay on this phone. They are not shown or sent until you connect to %1 again.',
-    '다른 계정의 코드를 입력하면 %1의 기록은 이 휴대전화에 남습니다. %1 계정에 다시 연결할 때까지 표시되거나 전송되지 않습니다.'],
+  replaceNotice: ['If the code belongs to another account, the entries of %1 stay on this phone. They are not shown or sent until you move them or connect to %1 again.',
+    '다른 계정의 코드를 입력하면 %1의 기록은 이 휴대전화에 남습니다. 기록을 옮기거나 %1 계정에 다시 연결할 때까지 표시되거나 전송되지 않습니다.'],
   code: ['Code', '코드'],
   connect: ['Connect', '연결'],
   newCode: ['Enter a New Code', '새 코드 입력'],
@@ -16,7 +16,28 @@ export const texts = {
   revoked: ['This phone was signed out, but keeps its entries. Connect it again to send unsent entries, and any that the server has lost.',
     '이 휴대전화가 로그아웃되었지만 기록은 보관되어 있습니다. 전송되지 않았거나 서버에서 유실된 기록을 보내려면 다시 연결하세요.'],
 
-  allSent: ['Nothing to send.', '전송할 기록이 없습니다.'],
+  otherAccount: ['Entries of %1 on this phone: %2', '이 휴대전화에 있는 %1의 기록: %2개'],
+  earlierAccount: ['Entries of the earlier account %1 on this phone: %2', '이 휴대전화에 있는 이전 계정 %1의 기록: %2개'],
+  otherAccountHelp: ['If the server has lost that account, first transfer its copy on your computer, and then move these entries. You can also import the saved file there.',
+    '서버에서 해당 계정이 유실되었다면 먼저 컴퓨터에 있는 사본을 옮긴 다음 이 기록을 옮기세요. 저장한 파일을 컴퓨터에서 가져올 수도 있습니다.'],
+  move: ['Move Here…', '여기로 옮기기…'],
+  saveFile: ['Save as File', '파일로 저장'],
+  remove: ['Remove…', '제거…'],
+  confirmMove: ['Move the entries of %2 (%1) to the current account %3? Do this only if they are yours. An entry that was deleted on another device can reappear.',
+    '%2의 기록(%1개)을 현재 계정 %3(으)로 옮기시겠습니까? 본인의 기록인 경우에만 옮기세요. 다른 기기에서 삭제한 기록이 다시 나타날 수 있습니다.'],
+  notMoved: ['Entries that were not moved: %1. This phone has no tracker with their name and fields. Add the tracker on your computer and try again, or save them as a file.',
+    '옮기지 못한 기록: %1개. 이 휴대전화에 이름과 필드가 같은 트래커가 없습니다. 컴퓨터에서 트래커를 추가한 후 다시 시도하거나 파일로 저장하세요.'],
+  confirmRemoval: ['Remove the entries and drafts of %1 from this phone? Those that no other device has are lost.',
+    '이 휴대전화에서 %1의 기록과 초안을 제거하시겠습니까? 다른 기기에 없는 내용은 사라집니다.'],
+
+  allSent: ['Synced', '동기화됨'],
+  signedOut: ['This phone is signed out.', '이 휴대전화는 로그아웃 상태입니다.'],
+  reconnected: ['Connecting…', '연결 중…'],
+  overviewAge: ['The entries of other devices were last updated %1.', '다른 기기의 기록은 %1에 마지막으로 갱신되었습니다.'],
+  phoneOnly: ['This page shows only the entries of this phone. To see those of all devices, add the phone again and allow reading.',
+    '이 페이지에는 이 휴대전화의 기록만 표시됩니다. 모든 기기의 기록을 보려면 휴대전화를 다시 추가하고 읽기를 허용하세요.'],
+  wrongClock: ['The clocks of this phone and the server differ, so new entries may get a wrong time. Check the date and time in the phone’s settings.',
+    '이 휴대전화와 서버의 시계가 달라 새 기록의 시간이 잘못될 수 있습니다. 휴대전화 설정에서 날짜와 시간을 확인하세요.'],
   queuedCount: ['Unsent: %1.', '미전송: %1개.'],
   rejectedCount: ['Rejected: %1.', '거부됨: %1개.'],
   onlyWhileOpen: ['This page sends entries only while it is open.', '이 페이지가 열려 있을 때만 기록을 전송합니다.'],
@@ -37,11 +58,34 @@ export const texts = {
 
   loading: ['Loading the trackers…', '트래커를 불러오는 중…'],
   noTrackers: ['There are no trackers for this phone. Create and sync one on your computer.', '이 휴대전화에서 사용할 트래커가 없습니다. 컴퓨터에서 트래커를 만들고 동기화하세요.'],
+  today: ['Today', '오늘'],
+  todayCount: ['Today: %1', '오늘: %1개'],
+  noEntries: ['No entries yet', '아직 기록 없음'],
+  noneOnPhone: ['No entries on this phone', '이 휴대전화에 기록 없음'],
+  lastUnknown: ['Unknown until the next sync', '다음 동기화까지 알 수 없음'],
+  taken: ['Taken today', '오늘 복용함'],
+  notTaken: ['Not taken today', '오늘 복용 안 함'],
+  done: ['Done today', '오늘 완료'],
+  notDone: ['Not done yet', '아직 안 함'],
+  totalToday: ['%1 today', '오늘 %1'],
+  recordedToday: ['Recorded today', '오늘 기록함'],
+  noneToday: ['None today', '오늘 없음'],
+  noneKnownToday: ['None known today', '오늘 확인된 기록 없음'],
+  noneOnPhoneToday: ['None on this phone today', '오늘 이 휴대전화에 기록 없음'],
+  lastTime: ['Last: %1', '최근: %1'],
+  add: ['Add %1', '%1 추가'],
+  addDose: ['Add Dose', '복용 추가'],
+  addEntry: ['Add…', '추가…'],
+  addEntryTo: ['Add an entry to %1', '%1에 기록 추가'],
   addValue: ['Add %1 to %2', '%2에 %1 추가'],
+  undo: ['Undo', '실행 취소'],
+  draft: ['Unsaved draft: %1', '저장하지 않은 초안: %1'],
+  continue: ['Continue', '계속'],
+  more: ['Show More', '더 보기'],
   saved: ['Saved: %1 %2', '저장됨: %1 %2'],
   recent: ['Recorded on This Phone', '이 휴대전화에서 입력한 기록'],
-  recentHelp: ['Synced entries are listed for 30 days. Edits and deletions on other devices do not appear here.',
-    '동기화된 기록은 30일 동안 표시됩니다. 다른 기기에서 수정하거나 삭제한 내용은 여기에 반영되지 않습니다.'],
+  recentHelp: ['Synced entries are listed for 30 days. This list does not show edits and deletions on other devices.',
+    '동기화된 기록은 30일 동안 표시됩니다. 다른 기기에서 수정하거나 삭제한 내용은 이 목록에 반영되지 않습니다.'],
   pending: ['○ Unsent', '○ 미전송'],
   synced: ['✓ Synced', '✓ 동기화됨'],
   rejected: ['! Rejected', '! 거부됨'],
@@ -51,17 +95,26 @@ export const texts = {
   rejectedValues: ['The values do not fit the tracker’s current fields. Edit the entry.', '값이 트래커의 현재 필드와 맞지 않습니다. 기록을 편집하세요.'],
   rejectedOther: ['The server did not accept this entry. Edit it, or delete it and record it again.', '서버가 이 기록을 받지 않았습니다. 편집하거나 삭제한 후 다시 입력하세요.'],
   notDeleted: ['Not deleted, because another device has changed the entry. Delete it there.', '다른 기기에서 기록을 변경하여 삭제되지 않았습니다. 해당 기기에서 삭제하세요.'],
-  notCorrected: ['Your edit was not applied, because another device has already sent this entry. Edit it there.',
-    '다른 기기가 이 기록을 이미 전송하여 편집 내용이 적용되지 않았습니다. 해당 기기에서 편집하세요.'],
+  editSuperseded: ['Your edit was not applied, because another device has changed the entry. Edit it there.',
+    '다른 기기에서 기록을 변경하여 편집 내용이 적용되지 않았습니다. 해당 기기에서 편집하세요.'],
+  editOfDeleted: ['Your edit was not applied, because another device has deleted the entry. Record it again if you need it.',
+    '다른 기기에서 기록을 삭제하여 편집 내용이 적용되지 않았습니다. 필요하면 다시 입력하세요.'],
   deletionLost: ['The server lost this deletion, and another device has sent the entry again. Delete it again if you still want to.',
     '서버에서 이 삭제가 유실되어 다른 기기가 기록을 다시 전송했습니다. 필요하면 다시 삭제하세요.'],
-  notEditable: ['This entry was sent or deleted in the meantime. Cancel, and check the list.', '그 사이에 이 기록이 전송되거나 삭제되었습니다. 취소하고 목록을 확인하세요.'],
+  notEditable: ['This entry was deleted or changed elsewhere in the meantime. Check the list.',
+    '그 사이에 이 기록이 삭제되거나 다른 곳에서 변경되었습니다. 목록을 확인하세요.'],
+  discard: ['Discard', '버리기'],
+  confirmDiscardEdit: ['Discard this edit?\n%1', '이 편집 내용을 버리시겠습니까?\n%1'],
   edit: ['Edit', '편집'],
   delete: ['Delete', '삭제'],
   confirmDeletion: ['Delete this entry?\n%1', '이 기록을 삭제하시겠습니까?\n%1'],
 
   original: ['You recorded: %1 %2', '입력한 내용: %1 %2'],
+  editTitle: ['Edit %1', '%1 편집'],
+  lastEntry: ['Last: %1 (%2)', '최근: %1 (%2)'],
   tracker: ['Tracker', '트래커'],
+  fasting: ['Fasting', '공복'],
+  afterMeal: ['After Meal', '식후'],
   label: ['Label', '라벨'],
   note: ['Note', '메모'],
   time: ['Time', '시간'],
@@ -76,24 +129,49 @@ export const texts = {
   changeSign: ['Change the sign of %1', '%1 부호 바꾸기'],
   negativeSpending: ['Spending is negative in this tracker.', '이 트래커에서는 지출이 음수입니다.'],
   empty: ['Enter a value or a note.', '값이나 메모를 입력하세요.'],
-  invalidNumber: ['Enter a number such as %1, without thousands separators and with up to 12 digits and 3 decimal places.',
-    '천 단위 구분 기호 없이 %1 형식으로 입력하세요. 정수 12자리, 소수 3자리까지 가능합니다.'],
+  invalidNumber: ['Enter a number such as %1, with up to 12 digits and 3 decimal places.',
+    '%1 형식으로 입력하세요. 정수 12자리, 소수 3자리까지 가능합니다.'],
   ambiguousNumber: ['%1 has two meanings. Enter %2 for the whole number, or %3 for the decimal number.', '%1은(는) 두 가지로 읽힙니다. 정수이면 %2, 소수이면 %3(으)로 입력하세요.'],
   invalidPart: ['Enter a whole number without a sign.', '부호 없는 정수를 입력하세요.'],
   tooLong: ['Shorten this text to %1 characters.', '%1자 이하로 줄이세요.'],
   invalidTime: ['Enter a date and a time that exists on that day.', '날짜와 그날 존재하는 시간을 입력하세요.'],
   confirmFewerValues: ['The entry now has fewer values than you recorded. Save it without the others?', '처음 입력한 것보다 값이 적습니다. 나머지 값 없이 저장하시겠습니까?'],
+  confirmDiscardNote: ['Discard the note that you have typed?', '입력한 메모를 버리시겠습니까?'],
+  unusuallyLow: ['%1: %2 is unusually low.', '%1: %2은(는) 평소보다 매우 낮습니다.'],
+  unusuallyHigh: ['%1: %2 is unusually high.', '%1: %2은(는) 평소보다 매우 높습니다.'],
+  belowPrevious: ['%1: %2 is below the previous reading of %3.', '%1: %2은(는) 이전 값 %3보다 작습니다.'],
+  aboveNext: ['%1: %2 is above the later reading of %3.', '%1: %2은(는) 이후 값 %3보다 큽니다.'],
+  swapped: ['%1 is lower than %2.', '%1이(가) %2보다 낮습니다.'],
+  confirmUnlikely: ['Save the entry anyway?', '그래도 저장하시겠습니까?'],
   confirmFuture: ['This time is in the future. Save the entry anyway?', '미래의 시간입니다. 그래도 저장하시겠습니까?'],
 };
 
 const languages = ['en', 'ko'];
 export const language = navigator.languages.map(tag => tag.split('-')[0]).find(tag => languages.includes(tag)) ?? 'en';
 
-export const tr = (key, ...values) => texts[key][languages.indexOf(language)].replace(/%(\d)/g, (_, index) => values[index - 1]);
+/**
+ * @param {TextKey} key
+ * @param {(string | number)[]} values
+ */
+export function tr(key, ...values) {
+  return texts[key][languages.indexOf(language)].replace(/%(\d)/g, (_, index) => String(values[index - 1]));
+}
 
-/** Returns the message for `error`. It is empty if the page shows the cause elsewhere. */
+/** An expected failure, whose message is for the user. */
+export class Problem extends Error {
+  /**
+   * @param {TextKey} key
+   * @param {(string | number)[]} values
+   */
+  constructor(key, ...values) {
+    super(tr(key, ...values));
+    this.key = key;
+  }
+}
+
+/** @param {unknown} error */
 export function errorText(error) {
   if (error instanceof DOMException)
     return error.name === 'QuotaExceededError' ? tr('storageFull') : tr('storageFailed', error.name);
-  return error.message in texts ? tr(error.message) : error.message;
+  return error instanceof Error ? error.message : String(error);
 }

@@ -1,75 +1,206 @@
 // Converts numbers and times to and from text. Units are never converted.
 
-import {tr} from './text.js';
+import {Problem, language, tr} from './text.js';
 
 // In the C locale, WebKitGTK reports "C", which is not a language tag.
 const locale = navigator.language === 'C' ? 'en-US' : navigator.language;
+// Words such as "yesterday" must be in the language of the texts around them.
+const wordLocale = locale.startsWith(language) ? locale : language;
 
-export const formatNumber = (number, minimumFractionDigits = 0) => number.toLocaleString(
-  locale, {useGrouping: false, numberingSystem: 'latn', minimumFractionDigits, maximumFractionDigits: 3});
+// --- Numbers ---
+
+/** @type {(number: number, options: Intl.NumberFormatOptions) => string} */
+const format = (number, options) =>
+  number.toLocaleString(locale, {numberingSystem: 'latn', maximumFractionDigits: 3, ...options});
+
+/** @param {number} number */
+export const formatForInput = number => format(number, {useGrouping: false});
 
 /**
- * Returns the number in `input` in thousandths, or undefined if there is none. Throws a RangeError with a message.
- * Accepts both decimal separators, because a phone's keypad may have only that of another language.
+ * Replaces the variants of digits, spaces, apostrophes and the minus sign with those of ASCII.
+ * @param {string} text
  */
-export function parseThousandths(input) {
-  const text = input.normalize('NFKC').trim().replace('−', '-');
-  if (text === '' || text === '-')
+const toAscii = text => text.normalize('NFKC').replace('−', '-').replaceAll('’', "'").replace(/\p{Cf}/gu, '').trim();
+
+const decimalSeparator = formatForInput(0.5).includes(',') ? ',' : '.';
+const groupSeparator = toAscii(format(1_000_000, {})).replace(/\d/g, '').charAt(0);
+
+/**
+ * Returns the digits of `text` if it is a whole number with valid groups.
+ * @param {string} text
+ * @param {string} separator
+ */
+function withoutGroups(text, separator) {
+  const groups = text.split(separator);
+  const digits = groups.join('');
+  if (groups.length < 2 || !/^[1-9]\d*$/.test(digits))
     return undefined;
-  const [match, sign, whole, separator, fraction = ''] = /^(-?)(\d{0,12})(?:([.,])(\d{0,3})0*)?$/.exec(text) ?? [];
-  if (!match || whole + fraction === '')
-    throw new RangeError(tr('invalidNumber', formatNumber(1234.5)));
-  const thousandths = Number(sign + whole + fraction.padEnd(3, '0'));
-  if (/^-?[1-9]\d{0,2}[.,]\d{3}$/.test(text) && !formatNumber(0.5).includes(separator))
-    throw new RangeError(tr('ambiguousNumber', text, thousandths, text.endsWith('0') ? text.replace(/[.,]?0+$/, '') : `${text}0`));
-  return thousandths;
+  const hasGroupsOfThree = groups.every((group, index) => index === 0 ? /^\d{1,3}$/.test(group) : group.length === 3);
+  // India has groups of two digits as well.
+  return hasGroupsOfThree || toAscii(format(Number(digits), {})) === text ? digits : undefined;
 }
 
-/** The inputs that have several parts, each with its size in the unit of the field. */
-export const partsByInput = {duration: {h: 3600, min: 60, s: 1}, stones: {st: 14, lb: 1}};
+/**
+ * Returns the number in `input` in thousandths, or undefined if there is none. Throws a Problem.
+ *
+ * Follows the separators of the locale. A phone's keypad may have only the decimal separator of another language, so
+ * that one is also accepted where it cannot separate groups.
+ * @param {string} input
+ */
+export function parseThousandths(input) {
+  const text = toAscii(input);
+  if (text === '' || text === '-')
+    return undefined;
+  const sign = text.startsWith('-') ? '-' : '';
+  const unsigned = text.slice(sign.length);
+  const otherSeparator = decimalSeparator === '.' ? ',' : '.';
 
-/** Splits `number` into `parts`. Returns pairs of a part's name and count. */
+  // As on the desktop, 1,234 is a whole number only where commas separate groups. Elsewhere both readings are common.
+  const [, thousands, units] = /^([1-9]\d{0,2})[.,](\d{3})$/.exec(unsigned) ?? [];
+  if (thousands && unsigned.includes(otherSeparator) && groupSeparator !== ',')
+    throw new Problem('ambiguousNumber', text, sign + thousands + units, sign + thousands + decimalSeparator + units);
+
+  const usesOtherSeparator = /^(0[.,]\d{3}|\d*[.,]\d{0,2})$/.test(unsigned) && unsigned.includes(otherSeparator);
+  const [whole, fraction = '', ...rest] = unsigned.split(usesOtherSeparator ? otherSeparator : decimalSeparator);
+  const digits = withoutGroups(whole, groupSeparator) ?? whole;
+  const isValid = rest.length === 0 && /^\d{0,12}$/.test(digits) && /^\d{0,3}0*$/.test(fraction) && digits + fraction !== '';
+  if (!isValid)
+    throw new Problem('invalidNumber', formatForInput(1234.5));
+  return Number(sign + digits + fraction.slice(0, 3).padEnd(3, '0'));
+}
+
+/**
+ * The inputs that have several parts, each with its size in the unit of the field.
+ * @type {Partial<Record<Field['input'], [TextKey, number][]>>}
+ */
+export const partsByInput = {duration: [['h', 3600], ['min', 60], ['s', 1]], stones: [['st', 14], ['lb', 1]]};
+
+/**
+ * @param {number} number
+ * @param {[TextKey, number][]} parts
+ */
 export function splitNumber(number, parts) {
-  return Object.entries(parts).map(([name, size]) => {
+  return parts.map(([name, size]) => {
     const count = size === 1 ? number : Math.trunc(number / size);
     number -= count * size;
-    return [name, count];
+    return {name, size, count};
   });
 }
 
-/** Returns the text that is displayed for `unit`, such as € for EUR. An unknown code stays as it is. */
+/**
+ * Returns the text that is displayed for `unit`, such as € for EUR. An unknown code stays as it is.
+ * @param {string} unit
+ */
 export function unitSymbol(unit) {
   if (!/^[A-Z]{3}$/.test(unit))
     return unit;
   const parts = new Intl.NumberFormat(locale, {style: 'currency', currency: unit}).formatToParts(0);
-  return parts.find(({type}) => type === 'currency').value;
+  return parts.find(({type}) => type === 'currency')?.value ?? unit;
 }
 
-/** Formats one `value` of `field` with its unit. */
+/**
+ * Formats a value with its unit.
+ * @param {Field | undefined} field
+ * @param {{number: number, unit: string}} value
+ */
 export function formatValue(field, {number, unit}) {
-  if (field.input === 'check')
+  const hasUnitOfField = unit === field?.unit;
+  if (hasUnitOfField && field.input === 'check')
     return number ? '✓' : '✗';
-  if (field.input === 'rating')
+  if (hasUnitOfField && field.input === 'rating')
     return `${number} ${field.ratingWords[number - 1] ?? ''}`.trim();
-  const parts = unit === field.unit && number !== 0 && partsByInput[field.input];
+  const parts = hasUnitOfField && number !== 0 && partsByInput[field.input];
   if (!parts)
-    return `${formatNumber(number, field.decimals)}\u00a0${unitSymbol(unit)}`.trim();
-  return splitNumber(number, parts).filter(([, count]) => count).map(([name, count]) => `${formatNumber(count)}\u00a0${tr(name)}`).join(' ');
+    return `${format(number, {minimumFractionDigits: field?.decimals})}\u00a0${unitSymbol(unit)}`.trim();
+  const shownParts = splitNumber(number, parts).filter(({count}) => count !== 0);
+  return shownParts.map(({name, count}) => `${format(count, {})}\u00a0${tr(name)}`).join(' ');
 }
 
-/** Formats the `values` of an entry. Names the fields if `tracker` has several. */
-export const formatValues = (tracker, values) => values.map(value => {
-  const field = tracker.fields.find(({key}) => key === value.field);
-  return (tracker.fields.length > 1 ? `${field.name}\u00a0` : '') + formatValue(field, value);
-}).join(' · ');
+/**
+ * Formats `values` in the order of the fields. Names each field after the first, and writes a blood pressure as 120/80.
+ * @param {Tracker} tracker
+ * @param {Value[]} values
+ */
+export function formatValues({fields, descending}, values) {
+  const [upper, lower] = (descending ?? []).map(key => values.find(({field}) => field === key));
+  const isPair = upper && lower && upper.unit === lower.unit;
+  return fields.flatMap((field, index) => {
+    const value = values.find(other => other.field === field.key);
+    if (!value || (isPair && value === lower))
+      return [];
+    if (isPair && value === upper)
+      return `${format(upper.number, {})}/${formatValue(field, lower)}`;
+    const needsName = index > 0 || (field.input === 'check' && fields.length > 1);
+    return (needsName ? `${field.name}\u00a0` : '') + formatValue(field, value);
+  });
+}
 
-/** Returns `date` as an RFC 3339 timestamp with the phone's UTC offset at that time. */
+// --- Times ---
+
+/**
+ * Returns `date` as an RFC 3339 timestamp with the phone's UTC offset at that time.
+ * @param {Date} date
+ */
 export function toTimestamp(date) {
   const offsetMs = Math.round(-date.getTimezoneOffset()) * 60_000;
   const offset = (offsetMs < 0 ? '-' : '+') + new Date(Math.abs(offsetMs)).toISOString().slice(11, 16);
   return new Date(date.getTime() + offsetMs).toISOString().replace('Z', offset);
 }
 
-/** Formats `timestamp` on the clock of the place where it was recorded. */
-export const formatTimestamp = timestamp =>
-  new Date(`${timestamp.slice(0, 19)}Z`).toLocaleString(locale, {dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC'});
+export const currentTimestamp = () => toTimestamp(new Date());
+
+/** @param {string} recordedAt A timestamp or a date. */
+export const dateOf = recordedAt => recordedAt.slice(0, 10);
+
+export const currentDate = () => dateOf(currentTimestamp());
+
+/** @param {string} recordedAt */
+const hasTime = recordedAt => recordedAt.includes('T');
+
+/**
+ * Returns Unix milliseconds. A date without a time counts as the start of that day.
+ * @param {string} recordedAt
+ */
+export const instantOf = recordedAt => Date.parse(hasTime(recordedAt) ? recordedAt : `${recordedAt}T00:00`);
+
+/**
+ * Formats the time of day on the clock of the place where it was recorded. Returns an empty text for a date.
+ * @param {string} recordedAt
+ */
+export function formatTime(recordedAt) {
+  if (!hasTime(recordedAt))
+    return '';
+  return new Date(`${recordedAt.slice(0, 16)}Z`).toLocaleTimeString(locale, {timeStyle: 'short', timeZone: 'UTC'});
+}
+
+/**
+ * @param {string} date
+ * @param {Intl.DateTimeFormatOptions} options
+ */
+export const formatDate = (date, options) => new Date(date).toLocaleDateString(locale, {...options, timeZone: 'UTC'});
+
+const relativeTime = new Intl.RelativeTimeFormat(wordLocale, {numeric: 'auto'});
+
+/**
+ * Returns a text such as "yesterday, 08:44".
+ * @param {string} recordedAt
+ * @param {string} today
+ */
+export function formatDayAndTime(recordedAt, today) {
+  const date = dateOf(recordedAt);
+  const days = (Date.parse(date) - Date.parse(today)) / 86_400_000;
+  const day = Math.abs(days) < 7 ? relativeTime.format(days, 'day') : formatDate(date, {dateStyle: 'medium'});
+  return [day, formatTime(recordedAt)].filter(Boolean).join(', ');
+}
+
+/**
+ * Returns a text such as "5 minutes ago".
+ * @param {number} ageMs
+ */
+export function formatAge(ageMs) {
+  const minutes = Math.max(1, Math.floor(ageMs / 60_000));
+  if (minutes < 120)
+    return relativeTime.format(-minutes, 'minute');
+  const hours = Math.floor(minutes / 60);
+  return hours < 72 ? relativeTime.format(-hours, 'hour') : relativeTime.format(-Math.floor(hours / 24), 'day');
+}

@@ -1,0 +1,115 @@
+// Gets entries out of an account that the phone cannot reach: into the current account, or into a file.
+
+import {dateOf} from './values.js';
+
+/**
+ * Returns true if each value of `entry` means the same in `tracker` as in the tracker for which it was typed.
+ * @param {Entry} entry
+ * @param {Tracker} tracker
+ */
+function keepsMeaningIn(entry, tracker) {
+  /** @type {(keyof Field)[]} */
+  const properties = ['name', 'input', 'unit', 'scale', 'spendingIsNegative', 'isIncome', 'isMeter'];
+  return tracker.kind === entry.tracker.kind && entry.content.values.every(value => {
+    const [source, target] = [entry.tracker, tracker].map(({fields}) => fields.find(({key}) => key === value.field));
+    return source && target && properties.every(name => source[name] === target[name]);
+  });
+}
+
+/**
+ * Returns the id of the tracker among `trackers` to which `entry` belongs, if there is one.
+ * @param {Entry} entry
+ * @param {Tracker[]} trackers
+ */
+function targetFor(entry, trackers) {
+  // A computer's transfer keeps the ids. A deletion needs no tracker.
+  if (entry.deletionKey || trackers.some(({id}) => id === entry.tracker.id))
+    return entry.tracker.id;
+  const namesakes = trackers.filter(({name}) => name === entry.tracker.name);
+  return namesakes.length === 1 && keepsMeaningIn(entry, namesakes[0]) ? namesakes[0].id : undefined;
+}
+
+/**
+ * Returns the entries that can move to an account with `trackers`, and those that cannot.
+ * @param {Entry[]} entries
+ * @param {Tracker[]} trackers
+ */
+export function planMove(entries, trackers) {
+  const moves = [];
+  const unmatched = [];
+  for (const entry of entries.filter(({state}) => state !== 'deleted')) {
+    const trackerId = targetFor(entry, trackers);
+    if (trackerId)
+      moves.push({entry, trackerId});
+    else
+      unmatched.push(entry);
+  }
+  return {moves, unmatched};
+}
+
+/** @param {Field} field */
+function exportedFormat({input, decimals, ratingWords}) {
+  if (input === 'rating')
+    return `rating=${ratingWords.join()}`;
+  if (input === 'check' || input === 'duration')
+    return input;
+  return decimals > 0 ? String(decimals) : 'auto';
+}
+
+/** @param {Tracker} tracker */
+function exportedDefinition({id, name, color, kind, subject, fields}) {
+  const exportedFields = fields.map((field, index) => [field.key, {
+    name: field.name,
+    position: index + 1,
+    format: exportedFormat(field),
+    unit: field.unit || undefined,
+    kind: field.isMeter && kind !== 'meter' ? 'meter' : undefined,
+    spendingSign: field.spendingIsNegative ? -1 : undefined,
+    income: field.isIncome || undefined,
+  }]);
+  return {
+    collection: 'trackers',
+    id,
+    fields: {name, color, kind, subject, state: 'active', fields: Object.fromEntries(exportedFields)},
+  };
+}
+
+/**
+ * @param {Entry} entry
+ * @param {Tracker} tracker The exported definition.
+ */
+function exportedEntry({recordId, content}, tracker) {
+  const values = content.values.map(({field, number, unit, scale}) => {
+    // Like the server, give a rating on a former scale that scale as its unit.
+    const isOnFormerScale = scale > 1 && tracker.fields.find(({key}) => key === field)?.scale !== scale;
+    return [field, {number, unit: isOnFormerScale ? `/${scale}` : unit || undefined}];
+  });
+  return {
+    clientEntryId: recordId,
+    trackerId: tracker.id,
+    tracker: tracker.name,
+    date: dateOf(content.recordedAt),
+    time: content.recordedAt,
+    values: values.length > 0 ? Object.fromEntries(values) : undefined,
+    label: content.label || undefined,
+    note: content.note || undefined,
+  };
+}
+
+/**
+ * Returns `entries` in the format of Daybook's JSON export. An import skips those that the account already has.
+ * @param {Entry[]} entries
+ */
+export function toExportFile(entries) {
+  const kept = entries.filter(entry => !entry.deletionKey).sort((a, b) => b.position - a.position);
+  /** @type {Map<string, Tracker>} The newest definition, with the fields that only older ones have. */
+  const trackers = new Map();
+  const exported = kept.map(entry => {
+    const newest = trackers.get(entry.tracker.id) ?? entry.tracker;
+    const formerFields = entry.tracker.fields.filter(({key}) => !newest.fields.some(field => field.key === key));
+    const tracker = {...newest, fields: [...newest.fields, ...formerFields]};
+    trackers.set(tracker.id, tracker);
+    return exportedEntry(entry, tracker);
+  });
+  return JSON.stringify({entries: exported, definitions: [...trackers.values()].map(exportedDefinition)});
+}

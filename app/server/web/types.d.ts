@@ -1,0 +1,172 @@
+// The types that the modules share. Only the type check reads this file. See "Phones" in protocol.md.
+
+interface Value {
+  field: string;
+  number: number;
+  unit: string;
+  /** The highest point of a rating or a check mark, and 0 for another field. */
+  scale: number;
+}
+
+interface Bounds {
+  minimum?: number;
+  maximum?: number;
+}
+
+interface Field extends Bounds {
+  key: string;
+  name: string;
+  input: 'number' | 'duration' | 'stones' | 'check' | 'rating';
+  unit: string;
+  scale: number;
+  decimals: number;
+  ratingWords: string[];
+  spendingIsNegative: boolean;
+  canBeNegative: boolean;
+  isMeter: boolean;
+  isIncome: boolean;
+}
+
+interface Tracker {
+  id: string;
+  name: string;
+  color: string;
+  group: string;
+  kind: string;
+  subject: string;
+  fields: Field[];
+  oneTapValue?: Value;
+  /** The keys of two fields whose first value is usually the higher one. */
+  descending?: [string, string];
+}
+
+/** The body of a creation or an update, without the `id`. */
+interface Content {
+  tracker: string;
+  recordedAt: string;
+  values: Value[];
+  label?: string;
+  note?: string;
+  confirmed?: boolean;
+}
+
+/** See entry.js for the transitions. */
+type EntryState = 'creating' | 'updating' | 'deleting' | 'synced' | 'deleted' | 'rejected' | 'superseded';
+
+/** An entry that was recorded on this phone, together with its queued operations. */
+interface Entry {
+  /** The id that requests use. */
+  id: string;
+  /** The id on the server and on computers. It is the primary key. */
+  recordId: string;
+  /** The only account in which the entry is shown and sent. */
+  accountId: string;
+  /** The account in which the entry was recorded. It differs from `accountId` after a move. */
+  originAccountId: string;
+  /** The definition with which the entry was typed. */
+  tracker: Tracker;
+  content: Content;
+  editCount: number;
+  state: EntryState;
+  /** The creation or update whose outcome is unknown. Each retry sends it unchanged. */
+  request?: {key: string, content: Content, editCount: number};
+  /** The idempotency key of the deletion. It is set if the user has deleted the entry. */
+  deletionKey?: string;
+  /** A request may have reached a server. */
+  wasSent: boolean;
+  /** Of the last acknowledgment. */
+  checkpoint?: string;
+  /** Unix milliseconds on the server's clock. */
+  acknowledgedAt?: number;
+  /** The last values of `Daybook-Content-Hash`. */
+  hashes: string[];
+  /** The deletion is being repeated after a server rollback. */
+  isDeletionLost?: boolean;
+  /** The deletion found no record, because the server has lost the entry. */
+  isMissing?: boolean;
+  error?: TextKey;
+  /** The store's revision when the entry was added. */
+  position: number;
+  /** The store's revision when the entry was last changed. */
+  revision: number;
+}
+
+/** An entry from any device, without its note. */
+interface Reading {
+  id: string;
+  /** An RFC 3339 timestamp or date. */
+  recordedAt: string;
+  label?: string;
+  values: Value[];
+}
+
+interface TrackerOverview {
+  id: string;
+  last?: Reading;
+  today: Reading[];
+  hasMoreToday: boolean;
+  labels: string[];
+  ranges: (Bounds & {field: string})[];
+}
+
+interface Overview {
+  trackers: TrackerOverview[];
+  date: string;
+  /** Unix milliseconds on the phone's clock. */
+  fetchedAt: number;
+  /** The store's revision before the request. The overview may lack any later change. */
+  revision: number;
+}
+
+interface Session {
+  state: 'active' | 'revoked';
+  accountId: string;
+  username: string;
+  token: string;
+  /** Absent until the first download. */
+  trackers?: Tracker[];
+  canRead?: boolean;
+  overview?: Overview;
+  /** The server's clock at the last download, in Unix milliseconds. */
+  serverTime?: number;
+  /** From `Retry-After`, in Unix milliseconds on the phone's clock. */
+  delay?: {from: number, until: number, reason: TextKey};
+}
+
+/** The merged state of one tracker. */
+interface Summary {
+  /** Newest first. */
+  today: Reading[];
+  hasMoreToday: boolean;
+  /** The entries of today and at least one earlier entry, if any is known. Newest first. */
+  known: Reading[];
+  /** False if the newest entry was deleted on this phone, and the server has not yet named the previous one. */
+  isLastKnown: boolean;
+  labels: string[];
+  ranges: TrackerOverview['ranges'];
+  /** The entries of this phone among `known`. */
+  own: Entry[];
+}
+
+/** The unsaved input of the form. */
+interface Draft {
+  accountId: string;
+  /** The id of the tracker for a new entry, or the record id of the edited entry. */
+  target: string;
+  tracker: Tracker;
+  entry?: Entry;
+  inputs: {value: string, placeholder: string, checked: boolean}[];
+  label: string;
+  note: string;
+  /** The timestamp that is saved unless `editedTime` is set. */
+  defaultTime: string;
+  editedTime?: string;
+}
+
+interface OtherAccount {
+  accountId: string;
+  username: string;
+  entryCount: number;
+}
+
+type TextKey = keyof typeof import('./text.js').texts;
