@@ -459,6 +459,7 @@ line overrides the environment, which overrides the file.
 Examples:
   daybook-server serve --home
   daybook-server invite --home
+  daybook-server account add --username ana
 
 Exit status: 0 on success, 1 on failure, 2 for a usage error.)";
 

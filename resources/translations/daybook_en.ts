@@ -313,6 +313,13 @@
             <numerusform>A signed-out device may know %n API tokens: %1. Revoke them too?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n phone(s) will be signed out: %1. A phone keeps its unsent entries, and sends them after you add it again.</source>
+        <translation>
+            <numerusform>%n phone will be signed out: %1. It keeps its unsent entries, and sends them after you add it again.</numerusform>
+            <numerusform>%n phones will be signed out: %1. A phone keeps its unsent entries, and sends them after you add it again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::DatabaseErrorDialog</name>

@@ -34,31 +34,19 @@
         <translation>서버 관리자가 이 계정을 비활성화했습니다. 관리자에게 활성화를 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
     </message>
     <message>
-        <source>The server cannot be reached. Check the address and your connection, then try again.</source>
-        <translation>서버에 연결할 수 없습니다. 주소와 연결 상태를 확인한 후 다시 시도하세요.</translation>
+        <source>The server at this address does not have the key in the link, so your password was not sent. Get a new link from the server or from a signed-in computer.</source>
+        <translation>이 주소의 서버에 링크의 키가 없어 비밀번호를 전송하지 않았습니다. 서버나 로그인된 컴퓨터에서 새 링크를 받으세요.</translation>
+    </message>
+    <message>
+        <source>The server cannot be reached. Check that it is running, and check the address and your connection. Then try again.</source>
+        <translation>서버에 연결할 수 없습니다. 서버가 실행 중인지, 주소와 연결 상태가 올바른지 확인한 후 다시 시도하세요.</translation>
     </message>
 </context>
 <context>
     <name>AccountPrompts</name>
     <message>
-        <source>The certificate of %1 differs from the one you trusted.</source>
-        <translation>%1의 인증서가 이전에 신뢰한 인증서와 다릅니다.</translation>
-    </message>
-    <message>
         <source>The certificate of %1 is not trusted.</source>
         <translation>%1의 인증서를 신뢰할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Someone may be impersonating the server, so no data was sent. Trust the certificate only if the server administrator confirms this SHA-256 fingerprint:
-
-%1</source>
-        <translation>누군가 서버를 사칭하고 있을 수 있어 데이터를 전송하지 않았습니다. 서버 관리자가 다음 SHA-256 지문을 확인해 준 경우에만 인증서를 신뢰하세요.
-
-%1</translation>
-    </message>
-    <message>
-        <source>Trust Certificate</source>
-        <translation>인증서 신뢰</translation>
     </message>
     <message numerus="yes">
         <source>Move %Ln local entry(s) to the account “%1”?</source>
@@ -89,6 +77,36 @@
     <message>
         <source>Move the local trackers and settings to the account “%1”?</source>
         <translation>로컬 트래커와 설정을 “%1” 계정으로 이동하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>The key of %1 differs from the one you trusted.</source>
+        <translation>%1의 키가 이전에 신뢰한 키와 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Someone may be impersonating the server, so no data was sent. If you have a link from the server, sign in with it. If the server has an authority of its own, such as Caddy’s, trust its root certificate, because the key changes with each renewal.
+
+Trust the key only if the server administrator confirms this SHA-256 fingerprint:
+%1</source>
+        <translation>누군가 서버를 사칭하고 있을 수 있어 데이터를 전송하지 않았습니다. 서버에서 받은 링크가 있으면 그 링크로 로그인하세요. 서버가 Caddy처럼 자체 인증 기관을 사용하면 갱신할 때마다 키가 바뀌므로 루트 인증서를 신뢰하세요.
+
+서버 관리자가 다음 SHA-256 지문을 확인해 준 경우에만 키를 신뢰하세요.
+%1</translation>
+    </message>
+    <message>
+        <source>Trust Key</source>
+        <translation>키 신뢰</translation>
+    </message>
+    <message>
+        <source>Choose the Root Certificate for This Server</source>
+        <translation>이 서버의 루트 인증서 선택</translation>
+    </message>
+    <message>
+        <source>Certificates (*.crt *.pem *.cer);;All files (*)</source>
+        <translation>인증서 (*.crt *.pem *.cer);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Trust an Authority…</source>
+        <translation>인증 기관 신뢰…</translation>
     </message>
 </context>
 <context>
@@ -1059,6 +1077,10 @@
     <message>
         <source>a change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot; or &quot;versions&quot;: %2</source>
         <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 또는 &quot;versions&quot; 규칙을 위반합니다: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a readable certificate; choose the root certificate of the server&apos;s authority, such as root.crt</source>
+        <translation>%1 파일을 인증서로 읽을 수 없습니다. root.crt와 같은 서버 인증 기관의 루트 인증서를 선택하세요</translation>
     </message>
 </context>
 <context>
@@ -2819,6 +2841,14 @@
         <source>Limit the spending with a label, such as groceries</source>
         <translation>식료품 등 특정 라벨의 지출 한도를 설정합니다</translation>
     </message>
+    <message>
+        <source>Add Comp&amp;uter…</source>
+        <translation>컴퓨터 추가(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Show a link that signs in another computer</source>
+        <translation>다른 컴퓨터에서 로그인할 링크 표시</translation>
+    </message>
 </context>
 <context>
     <name>Notation</name>
@@ -3210,6 +3240,10 @@
     <message>
         <source>Update %1 and the server to the same major version. Unsent changes stay on this device.</source>
         <translation>%1 앱과 서버를 같은 주 버전으로 업데이트하세요. 보내지 않은 변경 사항은 이 기기에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>If the server has a new address, paste its link into Account &gt; Change Server Address.</source>
+        <translation>서버 주소가 바뀌었다면 계정 &gt; 서버 주소 변경에 새 링크를 붙여 넣으세요.</translation>
     </message>
 </context>
 <context>
@@ -5362,6 +5396,33 @@
     </message>
 </context>
 <context>
+    <name>daybook::AddComputerDialog</name>
+    <message>
+        <source>Add Computer</source>
+        <translation>컴퓨터 추가</translation>
+    </message>
+    <message>
+        <source>On the other computer, choose Account &gt; Sign In, paste this link, and enter your password. The link contains no password, so you can send it by email.</source>
+        <translation>다른 컴퓨터에서 계정 &gt; 로그인을 선택하고 이 링크를 붙여 넣은 후 비밀번호를 입력하세요. 링크에는 비밀번호가 없으므로 이메일로 보내도 됩니다.</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>링크</translation>
+    </message>
+    <message>
+        <source>This address works only on this computer. Start the server with “daybook-server serve --home”, and paste its link into Account &gt; Change Server Address.</source>
+        <translation>이 주소는 이 컴퓨터에서만 사용할 수 있습니다. “daybook-server serve --home”으로 서버를 시작하고 그 링크를 계정 &gt; 서버 주소 변경에 붙여 넣으세요.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Link</source>
+        <translation>링크 복사(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The link was copied.</source>
+        <translation>링크를 복사했습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::AddPhoneDialog</name>
     <message>
         <source>Phone</source>
@@ -5376,24 +5437,12 @@
         <translation>휴대전화 추가</translation>
     </message>
     <message>
-        <source>The server’s address works only on this computer. A phone needs an address that it can reach, and HTTPS to start offline.</source>
-        <translation>이 서버 주소는 이 컴퓨터에서만 사용할 수 있습니다. 휴대전화에는 접속 가능한 주소가 필요하며, 오프라인에서 시작하려면 HTTPS가 필요합니다.</translation>
-    </message>
-    <message>
-        <source>The server does not use HTTPS, so the page cannot start offline, and entries are sent unencrypted. Ask the server administrator for an HTTPS address.</source>
-        <translation>서버가 HTTPS를 사용하지 않아 페이지를 오프라인에서 시작할 수 없고 기록이 암호화되지 않은 채 전송됩니다. 서버 관리자에게 HTTPS 주소를 요청하세요.</translation>
-    </message>
-    <message>
         <source>&amp;Show Code</source>
         <translation>코드 표시(&amp;S)</translation>
     </message>
     <message>
         <source>The code has expired. Choose Show Code to get a new one.</source>
         <translation>코드가 만료되었습니다. 코드 표시를 선택하여 새 코드를 받으세요.</translation>
-    </message>
-    <message>
-        <source>A phone can add entries in its browser. It cannot read your other entries.</source>
-        <translation>휴대전화 브라우저에서 기록을 추가할 수 있습니다. 다른 기록은 읽을 수 없습니다.</translation>
     </message>
     <message>
         <source>Trackers</source>
@@ -5434,6 +5483,34 @@
     <message>
         <source>Choose at least one tracker.</source>
         <translation>트래커를 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Show &amp;recent entries on the phone</source>
+        <translation>휴대전화에 최근 기록 표시(&amp;R)</translation>
+    </message>
+    <message>
+        <source>A phone adds entries in its browser, also offline. It needs an HTTPS address of the server that it trusts.</source>
+        <translation>휴대전화 브라우저에서 오프라인일 때도 기록을 추가할 수 있습니다. 휴대전화가 신뢰하는 서버의 HTTPS 주소가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>The phone can then read the last entry, today’s entries and the labels of these trackers, from all devices. It can never read notes.</source>
+        <translation>휴대전화에서 모든 기기에 있는 이 트래커의 마지막 기록, 오늘의 기록, 라벨을 읽을 수 있게 됩니다. 메모는 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Put a proxy such as Caddy in front of the server, and set public-url to its address. See “Phones” in the server guide.</source>
+        <translation>서버 앞에 Caddy 같은 프록시를 두고 public-url을 그 주소로 설정하세요. 서버 안내서의 “Phones”를 참고하세요.</translation>
+    </message>
+    <message>
+        <source>The server’s address works only on this computer. %1</source>
+        <translation>이 서버 주소는 이 컴퓨터에서만 사용할 수 있습니다. %1</translation>
+    </message>
+    <message>
+        <source>The server does not use HTTPS, so the page cannot start offline, and entries are sent unencrypted. %1</source>
+        <translation>서버가 HTTPS를 사용하지 않아 페이지를 오프라인에서 시작할 수 없고 기록이 암호화되지 않은 채 전송됩니다. %1</translation>
+    </message>
+    <message>
+        <source>A phone does not trust the server’s own certificate, so its browser warns, and the page cannot start offline. %1</source>
+        <translation>휴대전화는 서버의 자체 인증서를 신뢰하지 않으므로 브라우저에 경고가 표시되고 페이지를 오프라인에서 시작할 수 없습니다. %1</translation>
     </message>
 </context>
 <context>
@@ -6087,6 +6164,18 @@ Last error: %2</source>
         <source>The server did not confirm the deletion. Sign in if asked, and try again. If your password is no longer accepted, the account may already be deleted.</source>
         <translation>서버가 삭제를 확인하지 않았습니다. 필요하면 로그인한 후 다시 시도하세요. 비밀번호로 더 이상 로그인할 수 없다면 계정이 이미 삭제되었을 수 있습니다.</translation>
     </message>
+    <message>
+        <source>Other computers and phones need an account on a Daybook server.</source>
+        <translation>다른 컴퓨터와 휴대전화를 사용하려면 Daybook 서버의 계정이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>To start your own server, run “daybook-server serve --home” on a Linux computer in your network. Then sign in with the link that it prints. A phone also needs an HTTPS address that it trusts; see the server guide.</source>
+        <translation>직접 서버를 운영하려면 같은 네트워크의 Linux 컴퓨터에서 “daybook-server serve --home”을 실행한 후 출력된 링크로 로그인하세요. 휴대전화에는 신뢰할 수 있는 HTTPS 주소도 필요합니다. 서버 안내서를 참고하세요.</translation>
+    </message>
+    <message>
+        <source>&amp;Sign In…</source>
+        <translation>로그인(&amp;S)…</translation>
+    </message>
 </context>
 <context>
     <name>daybook::CredentialsDialog</name>
@@ -6259,12 +6348,18 @@ Last error: %2</source>
         <translation>유지</translation>
     </message>
     <message>
-        <source>%1 (only adds entries)</source>
-        <translation>%1 (기록 추가 전용)</translation>
-    </message>
-    <message>
         <source>The phone stops sending until you add it again. Its entries are not erased.</source>
         <translation>휴대전화를 다시 추가할 때까지 전송이 중단됩니다. 휴대전화의 기록은 지워지지 않습니다.</translation>
+    </message>
+    <message>
+        <source>%1 (phone, added on %2)</source>
+        <translation>%1 (휴대전화, %2에서 추가됨)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n phone(s) will be signed out: %1. A phone keeps its unsent entries, and sends them after you add it again.</source>
+        <translation>
+            <numerusform>휴대전화 %n대가 로그아웃됩니다: %1. 전송하지 않은 기록은 휴대전화에 남아 있으며, 다시 추가하면 전송됩니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10118,20 +10213,12 @@ Last error: %2 %3</source>
         <translation>“%1”의 데이터는 이 기기에 남아 있으며 비밀번호 없이 읽을 수 있습니다. 데이터를 제거하려면 취소한 다음 계정 &gt; 로그아웃을 선택하세요.</translation>
     </message>
     <message>
-        <source>You or someone you trust runs the server with the program daybook-server. An account is needed only for syncing. Daybook also works without one.</source>
-        <translation>서버는 본인이나 신뢰하는 사람이 daybook-server 프로그램으로 운영합니다. 계정은 동기화에만 필요하며, 계정 없이도 Daybook을 사용할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Con&amp;firm password:</source>
         <translation>비밀번호 확인(&amp;F):</translation>
     </message>
     <message>
         <source>Confirm password</source>
         <translation>비밀번호 확인</translation>
-    </message>
-    <message>
-        <source>https://daybook.example.org or an invitation link</source>
-        <translation>https://daybook.example.org 또는 초대 링크</translation>
     </message>
     <message>
         <source>If you have forgotten your password, ask the server administrator for a link and paste it here. The entries on this device are kept.</source>
@@ -10148,6 +10235,18 @@ Last error: %2 %3</source>
     <message>
         <source>The link is incomplete. Copy all of it and paste it again.</source>
         <translation>링크가 완전하지 않습니다. 전체를 복사하여 다시 붙여넣으세요.</translation>
+    </message>
+    <message>
+        <source>Paste a link, or type https://daybook.example.org</source>
+        <translation>링크를 붙여 넣거나 https://daybook.example.org 입력</translation>
+    </message>
+    <message>
+        <source>No server yet? Run “daybook-server serve --home” on a Linux computer in your network, and paste the link that it prints here. An account is needed only for syncing.</source>
+        <translation>아직 서버가 없나요? 같은 네트워크의 Linux 컴퓨터에서 “daybook-server serve --home”을 실행하고 출력된 링크를 여기에 붙여 넣으세요. 계정은 동기화에만 필요합니다.</translation>
+    </message>
+    <message>
+        <source>The link has another key than your server at %1. Has that server been replaced by %2?</source>
+        <translation>링크의 키가 %1에 있는 서버의 키와 다릅니다. 이 서버가 다음 서버로 교체되었습니까? %2</translation>
     </message>
 </context>
 <context>

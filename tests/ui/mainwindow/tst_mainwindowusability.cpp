@@ -52,8 +52,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<bool>("hasAccount");
         QTest::addColumn<int>("count");
-        QTest::newRow("with an account") << true << 46;
-        QTest::newRow("without an account") << false << 36;
+        QTest::newRow("with an account") << true << 47;
+        QTest::newRow("without an account") << false << 38;
     }
 
     /// Counts the visible items, enabled or not. A submenu is one item, and a separator is none.

@@ -199,10 +199,10 @@ private Q_SLOTS:
             u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %1) INSERT INTO "
             u"records"
             " SELECT actor_id, CAST('' || (1000000000000000 + i) AS %2), '%3', 1, 0, 0, 0, -i,"
-            " last_operation_id, '{\"a\":\"%4\"}' FROM records, n WHERE change_number = 1"_s.arg(
-                QString::number(count),
-                qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? u"BYTEA"_s : u"BLOB"_s, collection,
-                QString(size, u'x')));
+            " last_operation_id, '{\"a\":\"%4\"}', series, sort_key FROM records, n WHERE change_number = 1"_s
+                .arg(QString::number(count),
+                     qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? u"BYTEA"_s : u"BLOB"_s,
+                     collection, QString(size, u'x')));
         QTEST(post("k", weight).status, "status");
         QCOMPARE(post("earlier", weight).status, 201);
         m_fixture->executeSql(u"DELETE FROM records WHERE change_number < 0"_s);
