@@ -202,7 +202,7 @@ private Q_SLOTS:
             QCOMPARE(badgeToolTip(pending, now, blocker), badgeToolTip(pending, now));
         if (!cause.isEmpty()) {
             VERIFY_CONTAINS(text.description, problemText(cause).reason);
-            VERIFY_CONTAINS(text.advice, problemText(cause).advice);
+            QVERIFY(text.advice.startsWith(problemText(cause).advice));
             // Only an unreachable server may have moved, which the advice then adds.
             QCOMPARE(text.advice != problemText(cause).advice, cause == u"NOT_REACHABLE");
         }
