@@ -197,7 +197,7 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
             TRY(repair.repair(transaction, record, remote.server, relation));
             return true;
         }
-    } else if (record.server && !isKnown && serial >= page.unverifiedSerial) {
+    } else if (record.server && (!isKnown || isAdjusted) && serial >= page.unverifiedSerial) {
         return outdatedPageError(); // A failover may have lost the state that the page would overwrite.
     }
     TRY_ASSIGN(const bool isStored,

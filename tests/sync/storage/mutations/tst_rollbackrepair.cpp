@@ -575,6 +575,20 @@ private Q_SLOTS:
         QCOMPARE(unwrap(m_fixture->store->entry(m_id)).server->version, 2);
     }
 
+    /// After a failover, the same version can have other values. The page must not count as an adjustment.
+    void parallelPageDoesNotReplaceSameVersion()
+    {
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, u"edit"_s);
+        const Lease lease = m_fixture->lease();
+        const PullPosition parallel = unwrap(store().pullPosition());
+        QVERIFY(unwrap(store().acceptResponse(lease.history, lost)));
+        m_fixture->acknowledge(lease, makeServerState(2, fieldsWith(101)));
+
+        QVERIFY(!unwrap(store().applyChanges(parallel, page(u"7@2"_s), u"next"_s, true, restored)).isApplied);
+        QCOMPARE(storedValue(unwrap(m_fixture->store->entry(m_id)).fields).toString(), u"101"_s);
+    }
+
     void repairsIfServerStartsOrStopsSendingCheckpoints_data()
     {
         QTest::addColumn<bool>("starts");
