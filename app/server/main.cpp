@@ -189,9 +189,8 @@ void printAddressNote(const Invitation &link, const ServerOptions &options, std:
             std::fprintf(output, "If other computers cannot reach %s, replace it in the link with: %s\n",
                          qPrintable(url.host()), qPrintable(addresses.sliced(1).join(" or "_L1)));
     } else if (link.server != options.service.publicUrl && (hasLoopbackHost(url) || isWildcard(url.host()))) {
-        std::fputs(
-            "Other computers cannot reach this address. Use --home without --listen, or set public-url.\n",
-            output);
+        std::fprintf(output, "Other computers cannot reach this address. Use --home without --listen%s.\n",
+                     options.isHome ? "" : ", or set public-url");
     }
 }
 
