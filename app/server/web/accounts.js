@@ -4,7 +4,7 @@ import {element} from './dom.js';
 import * as store from './store.js';
 import {Problem, tr} from './text.js';
 import {planMove, toExportFile} from './transfer.js';
-import {currentDate} from './values.js';
+import {currentDay} from './values.js';
 
 /**
  * Downloads the entries that this phone keeps for an account.
@@ -13,7 +13,7 @@ import {currentDate} from './values.js';
 export async function saveAsFile({accountId, username}) {
   const file = new Blob([toExportFile(await store.loadAllEntries(accountId))], {type: 'application/json'});
   const href = URL.createObjectURL(file);
-  element('a', {href, download: `daybook-phone-${username}-${currentDate()}.json`}).click();
+  element('a', {href, download: `daybook-phone-${username}-${currentDay().date}.json`}).click();
   // Safari reads the file only after the user has confirmed the download.
   setTimeout(() => URL.revokeObjectURL(href), 600_000);
 }

@@ -23,6 +23,8 @@ const maxDelayMs = 86_400_000;
  * @returns {Promise<Reply>}
  */
 async function request(method, path, headers, body) {
+  const abortController = new AbortController();
+  const timer = setTimeout(() => abortController.abort(), timeoutMs);
   try {
     const response = await fetch(`../v1/phone/${path}`, {
       method,
@@ -30,7 +32,7 @@ async function request(method, path, headers, body) {
       body: JSON.stringify(body),
       cache: 'no-store',
       redirect: 'error',
-      signal: AbortSignal.timeout(timeoutMs),
+      signal: abortController.signal,
     });
     /** @type {Reply['header']} */
     const header = name => response.headers.get(name) ?? undefined;
@@ -39,6 +41,8 @@ async function request(method, path, headers, body) {
     return {status, header, json, time: Date.parse(header('Date') ?? '') || Date.now()};
   } catch {
     throw new Problem('unreachable');
+  } finally {
+    clearTimeout(timer);
   }
 }
 

@@ -8,13 +8,15 @@ import {newEntry} from './entry.js';
 import {EntryForm} from './form.js';
 import * as store from './store.js';
 import {SyncLoop} from './sync.js';
-import {errorText, language, tr} from './text.js';
-import {currentDate, currentTimestamp, formatAge, formatDate, formatValues} from './values.js';
+import {Problem, errorText, language, tr} from './text.js';
+import {currentTimestamp, dayMs, formatAge, formatDate, formatValues} from './values.js';
 
 const doubleTapMs = 500;
 const undoMs = 10_000;
 const refreshMs = 20_000;
 const maxClockErrorMs = 300_000;
+/** After a longer time without a response, a wrong clock is the more likely cause. */
+const maxOfflineMs = 365 * dayMs;
 /** The age from which an overview is outdated. The sync loop replaces it every minute. */
 const maxOverviewAgeMs = 120_000;
 const initialListLimit = 5;
@@ -149,37 +151,50 @@ const actions = {
 const currentPage = () => home && location.hash === '' ? 'home' : 'pairing';
 
 /**
- * @param {Session} session
+ * @param {store.Home} state
  * @returns {import('./cards.js').Coverage}
  */
-function coverageOf({overview}) {
+function coverageOf({session: {overview}, today}) {
   if (!overview)
     return 'phoneOnly';
-  const isRecent = Math.abs(Date.now() - overview.fetchedAt) < maxOverviewAgeMs && overview.date === currentDate();
+  const isRecent = Math.abs(Date.now() - overview.fetchedAt) < maxOverviewAgeMs && overview.date === today.date;
   return isRecent && sync.state !== 'failed' ? 'current' : 'outdated';
 }
 
 /** @param {Session} session */
-function isClockWrong({serverTime = 0}) {
-  // Without a response, only a clock that has gone back is recognizable.
-  const errorMs = sync.clockErrorMs ?? Math.min(0, Date.now() - serverTime);
-  return Math.abs(errorMs) > maxClockErrorMs;
+function isClockWrong({serverTime = Date.now()}) {
+  const sinceResponseMs = Date.now() - serverTime;
+  return Math.abs(sync.clockErrorMs ?? 0) > maxClockErrorMs || sinceResponseMs < -maxClockErrorMs || sinceResponseMs > maxOfflineMs;
+}
+
+/** @param {number} queuedCount */
+function syncProblemText(queuedCount) {
+  if (sync.state !== 'failed')
+    return '';
+  const isOffline = sync.error instanceof Problem && sync.error.key === 'unreachable';
+  return isOffline && queuedCount === 0 ? tr('offline') : errorText(sync.error);
 }
 
 /** @param {store.Home} state */
-function renderStatus({session, queuedCount, failedCount}) {
-  const problem = sync.state === 'failed' ? errorText(sync.error) : '';
+function overviewAgeText(state) {
+  const {session} = state;
+  if (!session.overview || coverageOf(state) === 'current')
+    return '';
+  return isClockWrong(session) ? tr('overviewOutdated') : tr('overviewAge', formatAge(Date.now() - session.overview.fetchedAt));
+}
+
+/** @param {store.Home} state */
+function renderStatus(state) {
+  const {session, queuedCount, failedCount} = state;
   const isStuck = queuedCount > 0 && sync.state === 'failed';
   const counts = [queuedCount > 0 && tr('queuedCount', queuedCount), failedCount > 0 && tr('rejectedCount', failedCount)];
   const summary = counts.filter(Boolean).join(' ') || (sync.state === 'online' ? tr('allSent') : '');
-  setText('status', [summary, problem].filter(Boolean).join(' '));
+  setText('status', [summary, syncProblemText(queuedCount)].filter(Boolean).join(' '));
   byId('status').dataset.state = failedCount > 0 ? 'rejected' : queuedCount > 0 ? 'pending' : sync.state;
   byId('keep-open').hidden = !isStuck;
   byId('eviction').hidden = !isStuck || isStoragePersistent === true;
 
-  const coverage = coverageOf(session);
-  const age = formatAge(Date.now() - (session.overview?.fetchedAt ?? Date.now()));
-  setText('age', coverage === 'outdated' ? tr('overviewAge', age) : '');
+  setText('age', overviewAgeText(state));
   byId('phone-only').hidden = session.canRead !== false;
   byId('revoked').hidden = session.state !== 'revoked';
   byId('wrong-clock').hidden = byId('form-wrong-clock').hidden = !isClockWrong(session);
@@ -189,13 +204,13 @@ function renderStatus({session, queuedCount, failedCount}) {
  * @param {store.Home} state
  * @returns {import('./dom.js').Item[]}
  */
-function trackerItems({session, summaries, today}) {
-  const {trackers} = session;
+function trackerItems(state) {
+  const {session: {trackers}, summaries, today} = state;
   if (!trackers?.length) {
     const text = tr(trackers ? 'noTrackers' : 'loading');
     return [{data: text, create: () => element('p', {}, text)}];
   }
-  const coverage = coverageOf(session);
+  const coverage = coverageOf(state);
   return trackers.flatMap((tracker, index) => {
     const summary = /** @type {Summary} */ (summaries.get(tracker.id));
     const card = trackerCard(tracker, summary, {today, coverage, isListOpen: tracker.id === openListId}, actions);
@@ -225,7 +240,7 @@ function render() {
     return;
   const state = home;
   setText('account', state.session.username);
-  setText('date', formatDate(state.today, {weekday: 'long', month: 'long', day: 'numeric'}));
+  setText('date', formatDate(state.today.date, {weekday: 'long', month: 'long', day: 'numeric'}));
   renderStatus(state);
   renderList('accounts', state.otherAccounts.map(account => accountNotice(account, state.session, attempt)));
   renderList('drafts', state.drafts.map(draftNotice));
@@ -233,11 +248,12 @@ function render() {
   renderList('entries', state.listed.map(entry => entryRow(entry, state, actions)));
   byId('recent').hidden = state.listed.length === 0;
   byId('more').hidden = !state.hasMore;
+  form.showRecentEntries();
 }
 
 async function loadAndRender() {
   try {
-    const loaded = await store.loadHome(currentDate(), listLimit);
+    const loaded = await store.loadHome(listLimit);
     const isOtherAccount = loaded?.session.accountId !== home?.session.accountId;
     home = loaded;
     if (isOtherAccount) {

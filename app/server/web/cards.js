@@ -135,8 +135,16 @@ function todayRow(tracker, reading, summary, actions) {
  * @param {Coverage} coverage
  */
 function dailyAnswer(tracker, {today, hasMoreToday}, coverage) {
+  /** @param {Field} field */
+  const readingsWith = ({key}) => today.filter(({values}) => values.some(value => value.field === key && value.number > 0));
+  // A checklist, such as a morning and an evening dose, has an answer for each item.
+  const items = tracker.fields.filter(({input}) => input === 'check');
+  const doneItems = items.filter(item => readingsWith(item).length > 0);
+  if (items.length > 1 && doneItems.length > 0)
+    return {isDone: true, text: joined(...doneItems.map(({name}) => `${name}\u00a0✓`))};
+
   const [field] = tracker.fields;
-  const done = today.filter(({values}) => values.some(value => value.field === field.key && value.number > 0));
+  const done = readingsWith(field);
   if (done.length === 0) {
     const none = tracker.subject === 'medication' ? 'notTaken' : field.input === 'check' ? 'notDone' : 'noneToday';
     /** @type {Record<Coverage, TextKey>} */
@@ -158,7 +166,7 @@ function dailyAnswer(tracker, {today, hasMoreToday}, coverage) {
  * @param {Tracker} tracker
  * @param {Summary} summary
  * @param {Coverage} coverage
- * @param {string} today
+ * @param {Day} today
  * @returns {{headline: string, detail: string, isDone: boolean, isEmpty: boolean}}
  */
 function cardTexts(tracker, summary, coverage, today) {
@@ -216,7 +224,8 @@ function ratingButtons(tracker, chosen, actions) {
     return button({
       id: `rate-${tracker.id}-${value.number}`,
       className: value.number === chosen ? 'primary' : '',
-      onclick: () => actions.add(tracker, value),
+      // As on the desktop, the chosen rating is not recorded again.
+      onclick: value.number === chosen ? null : () => actions.add(tracker, value),
     }, caption, tr('addValue', formatValue(tracker.fields[0], value), tracker.name));
   }));
 }
@@ -224,7 +233,7 @@ function ratingButtons(tracker, chosen, actions) {
 /**
  * @param {Tracker} tracker
  * @param {Summary} summary
- * @param {{today: string, coverage: Coverage, isListOpen: boolean}} context
+ * @param {{today: Day, coverage: Coverage, isListOpen: boolean}} context
  * @param {Actions} actions
  * @returns {Item}
  */

@@ -1,7 +1,7 @@
 // The schema and the transactions of the IndexedDB database, which all tabs share.
 
 import {isEditable, newEntry} from './entry.js';
-import {dateOf, instantOf} from './values.js';
+import {wallClockOf} from './values.js';
 
 // Several servers can share one origin.
 export const databaseName = `daybook ${new URL('.', import.meta.url).pathname}`;
@@ -26,9 +26,6 @@ export function resultOf(request) {
  */
 export const startingWith = (...prefix) => IDBKeyRange.bound(prefix, [...prefix, []]);
 
-/** @param {string} date */
-export const dayKey = date => -Date.parse(date);
-
 /**
  * Adds the keys of the indexes, which skip an entry without a key. Numbers are negated, because getAll() can
  * read only the start of a range.
@@ -36,10 +33,9 @@ export const dayKey = date => -Date.parse(date);
  */
 export function withIndexKeys(entry) {
   const {accountId, content: {tracker, recordedAt}} = entry;
-  const timeKey = [accountId, tracker, dayKey(dateOf(recordedAt)), -instantOf(recordedAt)];
   return {
     ...entry,
-    timeKey: isEditable(entry) ? timeKey : undefined,
+    timeKey: isEditable(entry) ? [accountId, tracker, -wallClockOf(recordedAt)] : undefined,
     listKey: entry.state === 'deleted' ? undefined : [accountId, -entry.position],
   };
 }

@@ -1,17 +1,17 @@
 // The dialog for a new or an edited entry. It keeps the definition with which it was opened, so a value is
 // always saved with the unit that the user saw.
 
-import {byId, element, setText, trackerIcon} from './dom.js';
+import {byId, element, renderList, setText, trackerIcon} from './dom.js';
 import {createEditor, reject} from './editors.js';
 import * as store from './store.js';
 import {findDoubts, numberOf} from './summary.js';
 import {Problem, errorText, tr} from './text.js';
-import {currentDate, currentTimestamp, formatDayAndTime, formatValues, toTimestamp} from './values.js';
+import {currentTimestamp, formatDayAndTime, formatValues, hourMs, toTimestamp} from './values.js';
 
 const maxLabelCodePoints = 64;
 const maxNoteCodePoints = 2000;
 const maxLabelButtons = 6;
-const maxLeadMs = 3_600_000;
+const maxLeadMs = hourMs;
 
 const dialog = byId('editor', HTMLDialogElement);
 const form = byId('entry', HTMLFormElement);
@@ -142,6 +142,19 @@ export class EntryForm {
     this.#options.onClosed();
   }
 
+  /** Updates the last entry and the labels, which a sync or a revocation can change while the form is open. */
+  showRecentEntries() {
+    const home = this.#options.home();
+    if (this.#state === 'closed' || !home)
+      return;
+    const {tracker, entry} = this.#draft;
+    const summary = this.#summary();
+    const last = !entry && summary?.isLastKnown ? summary.known[0] : undefined;
+    const lastValues = formatValues(tracker, last?.values ?? []).join(' · ');
+    setText('last-entry', last && lastValues ? tr('lastEntry', lastValues, formatDayAndTime(last.recordedAt, home.today)) : '');
+    this.#showLabels().catch(error => setText('entry-error', errorText(error)));
+  }
+
   #summary() {
     return this.#options.home()?.summaries.get(this.#draft.tracker.id);
   }
@@ -166,25 +179,19 @@ export class EntryForm {
       byId('fields').before(byId('note-row'));
     else
       byId('time-row').before(byId('note-row'));
-
-    const summary = this.#summary();
-    const last = !entry && summary?.isLastKnown ? summary.known[0] : undefined;
-    const lastValues = formatValues(tracker, last?.values ?? []).join(' · ');
-    setText('last-entry', last && lastValues ? tr('lastEntry', lastValues, formatDayAndTime(last.recordedAt, currentDate())) : '');
-    this.#showLabels().catch(error => setText('entry-error', errorText(error)));
+    this.showRecentEntries();
   }
 
   async #showLabels() {
     const {accountId, tracker} = this.#draft;
-    byId('label-buttons').replaceChildren();
     const ownLabels = await store.loadLabels(accountId, tracker);
     if (this.#state === 'closed' || this.#draft.tracker !== tracker)
       return;
     const usedLabels = [...this.#summary()?.labels ?? [], ...ownLabels];
     const templateLabels = tracker.subject === 'glucose' ? [tr('fasting'), tr('afterMeal')] : [];
     const labels = [...new Set([...usedLabels, ...templateLabels])];
-    byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
-    byId('label-buttons').replaceChildren(...labels.slice(0, maxLabelButtons).map(labelButton));
+    renderList('labels', labels.map(value => ({data: value, create: () => element('option', {value})})));
+    renderList('label-buttons', labels.slice(0, maxLabelButtons).map(label => ({data: label, create: () => labelButton(label)})));
     markChosenLabel();
   }
 
@@ -264,11 +271,12 @@ export class EntryForm {
     const keepsValues = JSON.stringify(content.values) === JSON.stringify(entry?.content.values);
     if (keepsValues && content.recordedAt === entry?.content.recordedAt)
       return {...content, confirmed: entry.content.confirmed};
-    const {known = [], ranges = []} = this.#summary() ?? {};
+    const summary = this.#summary();
     // The ranges are in the units of the current fields, which can differ from those of a draft.
     const current = this.#options.home()?.session.trackers?.find(({id}) => id === tracker.id);
     const isCurrent = JSON.stringify(current?.fields) === JSON.stringify(tracker.fields);
-    const doubts = findDoubts(tracker, content, {known, ranges: isCurrent ? ranges : []}, entry);
+    const ranges = summary && isCurrent ? summary.ranges : [];
+    const doubts = findDoubts(tracker, content, {known: summary?.known ?? [], ranges}, entry);
     if (doubts.length === 0)
       return content;
     return confirm([...doubts, tr('confirmUnlikely')].join('\n')) ? {...content, confirmed: true} : undefined;

@@ -1,10 +1,11 @@
 // Reads and writes the session, the entries and the drafts. Each exported function is one transaction.
 
-import {databaseName, dayKey, resultOf, startingWith, transact, withIndexKeys} from './database.js';
+import {databaseName, resultOf, startingWith, transact, withIndexKeys} from './database.js';
 import {afterDeletion, afterEdit, afterMove, failedStates, isEditable, queuedStates} from './entry.js';
 import {randomId} from './ids.js';
 import {maxTodayCount, summarize} from './summary.js';
 import {Problem} from './text.js';
+import {currentDay, dayMs, hourMs} from './values.js';
 
 /** @typedef {import('./database.js').Stores} Stores */
 
@@ -247,16 +248,18 @@ export const removeDraft = (accountId, target) => write(({drafts}) => void draft
  * @param {Stores} stores
  * @param {Session} session
  * @param {Tracker} tracker
- * @param {string} today
+ * @param {Day} today
  */
 async function summaryIn(stores, {accountId, overview}, tracker, today) {
   const byTime = stores.records.index('byTime');
   const prefix = [accountId, tracker.id];
-  const earlierDays = IDBKeyRange.bound([...prefix, dayKey(today), []], [...prefix, []]);
+  const start = Date.parse(today.date) + today.startHour * hourMs;
+  const currentDayKeys = IDBKeyRange.bound([...prefix, -(start + dayMs)], [...prefix, -start], true);
+  const earlierKeys = IDBKeyRange.bound([...prefix, -start], [...prefix, []], true);
   /** @type {Entry[][]} */
   const [ofToday, earlier] = await Promise.all([
-    resultOf(byTime.getAll(startingWith(...prefix, dayKey(today)), maxTodayCount + 1)),
-    resultOf(byTime.getAll(earlierDays, 1)),
+    resultOf(byTime.getAll(currentDayKeys, maxTodayCount + 1)),
+    resultOf(byTime.getAll(earlierKeys, 1)),
   ]);
   const own = new Map([...ofToday, ...earlier].map(entry => [entry.recordId, entry]));
 
@@ -286,7 +289,7 @@ export function loadLabels(accountId, tracker) {
 /**
  * @typedef {object} Home
  * @property {Session} session
- * @property {string} today
+ * @property {Day} today
  * @property {Map<string, Summary>} summaries By tracker id.
  * @property {Entry[]} listed Failed entries, and then the newest entries.
  * @property {boolean} hasMore There are more entries than `listed`.
@@ -298,16 +301,16 @@ export function loadLabels(accountId, tracker) {
 
 /**
  * Returns the content of the home page, or nothing without a session. Reads a bounded number of entries.
- * @param {string} today
  * @param {number} listLimit
  * @returns {Promise<Home | undefined>}
  */
-export function loadHome(today, listLimit) {
+export function loadHome(listLimit) {
   return read(async stores => {
     const session = await sessionIn(stores);
     if (!session)
       return undefined;
     const {accountId, trackers = []} = session;
+    const today = currentDay(session.dayStartHour);
 
     /** @param {EntryState[]} states */
     const count = async states => {

@@ -2,7 +2,7 @@
 
 import {isQueued} from './entry.js';
 import {tr} from './text.js';
-import {dateOf, formatValue, instantOf} from './values.js';
+import {dateOf, dayOf, formatValue, hourMs, instantOf} from './values.js';
 
 /** The server lists as many entries of one day. */
 export const maxTodayCount = 50;
@@ -19,11 +19,12 @@ const newestFirst = (a, b) =>
  * because it includes edits and deletions on other devices.
  * @param {Entry} entry
  * @param {Overview} overview
+ * @param {number} startHour
  */
-function isNewerThan(entry, overview) {
+function isNewerThan(entry, overview, startHour) {
   if (entry.state === 'superseded')
     return false;
-  const isAfterOverview = entry.revision > overview.revision || dateOf(entry.content.recordedAt) > overview.date;
+  const isAfterOverview = entry.revision > overview.revision || dayOf(entry.content.recordedAt, startHour) > overview.date;
   return isAfterOverview || isQueued(entry) || entry.state === 'rejected';
 }
 
@@ -31,15 +32,15 @@ function isNewerThan(entry, overview) {
  * @param {Tracker} tracker
  * @param {Entry[]} own The newest entries of this phone, and those that `overview` lists for the tracker.
  * @param {Overview | undefined} overview
- * @param {string} today
+ * @param {Day} today
  * @returns {Summary}
  */
-export function summarize(tracker, own, overview, today) {
+export function summarize(tracker, own, overview, {date, startHour}) {
   const remote = overview?.trackers.find(({id}) => id === tracker.id);
   const remoteReadings = [...remote?.today ?? [], ...remote?.last ? [remote.last] : []];
   const readings = new Map(remoteReadings.map(reading => [reading.id, reading]));
   let isRemoteOutdated = false;
-  for (const entry of own.filter(entry => !overview || !remote || isNewerThan(entry, overview))) {
+  for (const entry of own.filter(entry => !overview || !remote || isNewerThan(entry, overview, startHour))) {
     isRemoteOutdated ||= readings.has(entry.recordId);
     if (entry.deletionKey)
       readings.delete(entry.recordId);
@@ -47,17 +48,21 @@ export function summarize(tracker, own, overview, today) {
       readings.set(entry.recordId, readingOf(entry));
   }
 
-  const known = [...readings.values()].filter(({recordedAt}) => dateOf(recordedAt) <= today).sort(newestFirst);
-  const ofToday = known.filter(({recordedAt}) => dateOf(recordedAt) === today);
+  const known = [...readings.values()].filter(({recordedAt}) => dayOf(recordedAt, startHour) <= date).sort(newestFirst);
+  const ofToday = known.filter(({recordedAt}) => dayOf(recordedAt, startHour) === date);
   // The overview has no gaps from its oldest entry on. Another device can have an entry just before that one.
   const oldestRemote = remoteReadings.sort(newestFirst).at(-1);
+  const isOverviewOfToday = overview?.date === date;
+  // The range of a meter allows only for the consumption until the download.
+  const ranges = (remote?.ranges ?? []).filter(range =>
+    isOverviewOfToday || !tracker.fields.some(({key, isMeter}) => key === range.field && isMeter));
   return {
     today: ofToday.slice(0, maxTodayCount),
-    hasMoreToday: ofToday.length > maxTodayCount || (overview?.date === today && Boolean(remote?.hasMoreToday)),
+    hasMoreToday: ofToday.length > maxTodayCount || (isOverviewOfToday && Boolean(remote?.hasMoreToday)),
     known,
     isLastKnown: !oldestRemote || (known.length > 0 && newestFirst(known[0], oldestRemote) <= 0),
     labels: remote?.labels ?? [],
-    ranges: isRemoteOutdated ? [] : remote?.ranges ?? [],
+    ranges: isRemoteOutdated ? [] : ranges,
     own: own.filter(({recordId}) => readings.has(recordId)),
   };
 }
@@ -107,10 +112,9 @@ function doubtAbout(field, number, instant, others, range) {
  * @param {Entry} [edited]
  */
 export function findDoubts(tracker, content, {known, ranges}, edited) {
-  const maxDelayMs = 3_600_000;
   const instant = instantOf(content.recordedAt);
   const others = known.filter(({id}) => id !== edited?.recordId);
-  const isBackdated = instant < Date.now() - maxDelayMs || others.some(({recordedAt}) => instantOf(recordedAt) > instant);
+  const isBackdated = instant < Date.now() - hourMs || others.some(({recordedAt}) => instantOf(recordedAt) > instant);
 
   const doubts = tracker.fields.flatMap(field => {
     const number = numberOf(content, field);

@@ -5,7 +5,7 @@ import {remainingDelayMs, send} from './api.js';
 import * as transitions from './entry.js';
 import * as store from './store.js';
 import {Problem} from './text.js';
-import {currentDate} from './values.js';
+import {currentDay, dayMs} from './values.js';
 
 /** @typedef {import('./api.js').Reply} Reply */
 
@@ -15,7 +15,7 @@ import {currentDate} from './values.js';
  */
 
 const intervalMs = 60_000;
-const retentionMs = 30 * 86_400_000;
+const retentionMs = 30 * dayMs;
 const checkpointsPerRequest = 100;
 
 /** @type {(reply: Reply) => transitions.Receipt} */
@@ -73,6 +73,9 @@ async function sendUpdate(session, entry, {key, content}) {
   const reply = await send(session, 'PUT', `entries/${entry.id}`, headers, {...content, id: entry.id});
   if (reply.status === 404 && reply.json.code === 'ENTRY_NOT_FOUND')
     return transitions.requeued(entry);
+  // The server has forgotten its response. A new request shows whether the entry is still unchanged.
+  if (reply.json.code === 'OPERATION_RESULT_EXPIRED')
+    return transitions.withRequest(entry);
   if (reply.status === 410)
     return transitions.afterUpdateConflict(entry, 'editOfDeleted');
   if (reply.status === 412)
@@ -163,15 +166,15 @@ async function repeatDeletion(session, entry) {
 }
 
 /**
- * Returns whether the phone may read entries, and how far its clock is ahead of the server's.
+ * Stores the definitions. Returns the settings that come with them, and how far the phone's clock is ahead of the server's.
  * @param {Session} session
  */
 async function downloadTrackers(session) {
-  const {status, json: {trackers, canRead}, time} = await send(session, 'GET', 'definitions');
+  const {status, json: {trackers, canRead, dayStartHour}, time} = await send(session, 'GET', 'definitions');
   if (status !== 200)
     throw new Problem(status === 422 ? 'tooManyTrackers' : 'unreachable');
   /** @type {Partial<Session>} */
-  const changes = {state: 'active', trackers, canRead, serverTime: time};
+  const changes = {state: 'active', trackers, canRead, dayStartHour, serverTime: time};
   if (session.state === 'revoked' || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
     // The cause of a rejection may have ended, such as a tracker that the server had lost.
     for (const entry of await store.loadEntries(session.accountId, ['rejected']))
@@ -182,19 +185,21 @@ async function downloadTrackers(session) {
   }
   const clockErrorMs = Date.now() - time;
   await store.updateSession(session, changes);
-  return {canRead, clockErrorMs};
+  return {canRead, dayStartHour, clockErrorMs};
 }
 
-/** @param {Session} session */
-async function downloadOverview(session) {
+/**
+ * @param {Session} session
+ * @param {string} date
+ */
+async function downloadOverview(session, date) {
   const revision = await store.loadRevision();
-  const date = currentDate();
   const {status, json} = await send(session, 'GET', `overview?date=${date}`);
   if (status === 200)
     await store.updateSession(session, {overview: {trackers: json.trackers, date, revision, fetchedAt: Date.now()}});
   else if (status === 403)
     await store.updateSession(session, {canRead: false});
-  else
+  else if (status !== 422) // The server rejects the date of a wrong clock, about which the page already warns.
     throw new Problem('unreachable');
 }
 
@@ -251,7 +256,7 @@ export class SyncLoop {
     const session = await store.loadSession();
     if (!session)
       return;
-    const {canRead, clockErrorMs} = await downloadTrackers(session);
+    const {canRead, dayStartHour, clockErrorMs} = await downloadTrackers(session);
     this.clockErrorMs = clockErrorMs;
     if (this.#isVerificationDue) {
       this.#isVerificationDue = false;
@@ -262,7 +267,7 @@ export class SyncLoop {
     }
     const failures = await sendQueue(session);
     if (canRead)
-      await downloadOverview(session);
+      await downloadOverview(session, currentDay(dayStartHour).date);
     if (failures.size > 0)
       throw new Problem(failures.has('unreachable') ? 'unreachable' : 'overQuota');
     this.state = 'online';

@@ -31,9 +31,11 @@ export const texts = {
     '이 휴대전화에서 %1의 기록과 초안을 제거하시겠습니까? 다른 기기에 없는 내용은 사라집니다.'],
 
   allSent: ['Synced', '동기화됨'],
+  offline: ['Offline', '오프라인'],
   signedOut: ['This phone is signed out.', '이 휴대전화는 로그아웃 상태입니다.'],
   reconnected: ['Connecting…', '연결 중…'],
   overviewAge: ['The entries of other devices were last updated %1.', '다른 기기의 기록은 %1에 마지막으로 갱신되었습니다.'],
+  overviewOutdated: ['The entries of other devices may be outdated.', '다른 기기의 기록이 최신이 아닐 수 있습니다.'],
   phoneOnly: ['This page shows only the entries of this phone. To see those of all devices, add the phone again and allow reading.',
     '이 페이지에는 이 휴대전화의 기록만 표시됩니다. 모든 기기의 기록을 보려면 휴대전화를 다시 추가하고 읽기를 허용하세요.'],
   wrongClock: ['The clocks of this phone and the server differ, so new entries may get a wrong time. Check the date and time in the phone’s settings.',

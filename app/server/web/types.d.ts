@@ -109,8 +109,16 @@ interface TrackerOverview {
   ranges: (Bounds & {field: string})[];
 }
 
+/** A day of an account. See dayOf() in values.js. */
+interface Day {
+  date: string;
+  /** An entry before this hour counts for the previous day. */
+  startHour: number;
+}
+
 interface Overview {
   trackers: TrackerOverview[];
+  /** The day for which it was requested. */
   date: string;
   /** Unix milliseconds on the phone's clock. */
   fetchedAt: number;
@@ -126,6 +134,7 @@ interface Session {
   /** Absent until the first download. */
   trackers?: Tracker[];
   canRead?: boolean;
+  dayStartHour?: number;
   overview?: Overview;
   /** The server's clock at the last download, in Unix milliseconds. */
   serverTime?: number;
@@ -167,6 +176,13 @@ interface OtherAccount {
   accountId: string;
   username: string;
   entryCount: number;
+}
+
+// TypeScript 4.8 lacks this option.
+declare namespace Intl {
+  interface NumberFormatOptions {
+    numberingSystem?: string | undefined;
+  }
 }
 
 type TextKey = keyof typeof import('./text.js').texts;

@@ -152,10 +152,31 @@ export const currentTimestamp = () => toTimestamp(new Date());
 /** @param {string} recordedAt A timestamp or a date. */
 export const dateOf = recordedAt => recordedAt.slice(0, 10);
 
-export const currentDate = () => dateOf(currentTimestamp());
-
 /** @param {string} recordedAt */
 const hasTime = recordedAt => recordedAt.includes('T');
+
+export const hourMs = 3_600_000;
+export const dayMs = 24 * hourMs;
+
+/**
+ * Returns the time on the clock of the place where it was recorded, in Unix milliseconds as if that place used UTC.
+ * @param {string} timestamp
+ */
+export const wallClockOf = timestamp => Date.parse(timestamp.replace(/(Z|[-+]\d\d:\d\d)$/, 'Z'));
+
+/**
+ * Returns the date for which an entry counts, like EntryTime::day().
+ * @param {string} recordedAt A timestamp or a date.
+ * @param {number} startHour The hour at which the days of the account start.
+ */
+export function dayOf(recordedAt, startHour) {
+  if (!hasTime(recordedAt))
+    return recordedAt;
+  return dateOf(new Date(wallClockOf(recordedAt) - startHour * hourMs).toISOString());
+}
+
+/** @returns {Day} */
+export const currentDay = (startHour = 0) => ({date: dayOf(currentTimestamp(), startHour), startHour});
 
 /**
  * Returns Unix milliseconds. A date without a time counts as the start of that day.
@@ -170,7 +191,7 @@ export const instantOf = recordedAt => Date.parse(hasTime(recordedAt) ? recorded
 export function formatTime(recordedAt) {
   if (!hasTime(recordedAt))
     return '';
-  return new Date(`${recordedAt.slice(0, 16)}Z`).toLocaleTimeString(locale, {timeStyle: 'short', timeZone: 'UTC'});
+  return new Date(wallClockOf(recordedAt)).toLocaleTimeString(locale, {timeStyle: 'short', timeZone: 'UTC'});
 }
 
 /**
@@ -184,12 +205,11 @@ const relativeTime = new Intl.RelativeTimeFormat(wordLocale, {numeric: 'auto'});
 /**
  * Returns a text such as "yesterday, 08:44".
  * @param {string} recordedAt
- * @param {string} today
+ * @param {Day} today
  */
 export function formatDayAndTime(recordedAt, today) {
-  const date = dateOf(recordedAt);
-  const days = (Date.parse(date) - Date.parse(today)) / 86_400_000;
-  const day = Math.abs(days) < 7 ? relativeTime.format(days, 'day') : formatDate(date, {dateStyle: 'medium'});
+  const days = (Date.parse(dayOf(recordedAt, today.startHour)) - Date.parse(today.date)) / dayMs;
+  const day = Math.abs(days) < 7 ? relativeTime.format(days, 'day') : formatDate(dateOf(recordedAt), {dateStyle: 'medium'});
   return [day, formatTime(recordedAt)].filter(Boolean).join(', ');
 }
 
