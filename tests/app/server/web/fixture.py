@@ -1,23 +1,21 @@
-"""A server behind a proxy with faults, a command-line client, and a browser with the screen of a phone."""
+"""A server behind a proxy with faults, and a command-line client."""
 
 import contextlib
 import http.client
 import http.server
 import json
 import os
-import shutil
-import signal
 import subprocess
 import threading
 import time
 from pathlib import Path
 
-from selenium import webdriver
-from selenium.common.exceptions import NoSuchElementException, StaleElementReferenceException, WebDriverException
+from selenium.common.exceptions import NoSuchElementException, StaleElementReferenceException
 
 PROGRAMS = Path(os.environ['DAYBOOK_PROGRAM_FOLDER'])
 PREFIX = '/apps/daybook'
-os.environ.update(no_proxy='*', NO_PROXY='*', LC_ALL='C.UTF-8', LANGUAGE='en', DAYBOOK_TEST_FAST_PASSWORD_HASH='1')
+TIME_ZONE = 'Europe/Berlin'
+os.environ.update(no_proxy='*', NO_PROXY='*', LC_ALL='C.UTF-8', LANGUAGE='en', TZ=TIME_ZONE, DAYBOOK_TEST_FAST_PASSWORD_HASH='1')
 
 
 def wait_for(read, expected=True):
@@ -92,6 +90,10 @@ class Server(http.server.ThreadingHTTPServer):
         self.process.terminate()
         self.process.communicate()
 
+    def erase_database(self):
+        for path in self.database.parent.glob(f'{self.database.name}*'):
+            path.unlink()
+
     def close(self):
         self.shutdown()
         self.server_close()
@@ -125,116 +127,3 @@ class Computer:
     def link(self, *options):
         self('sync')
         return self('device', 'add-phone', *options)['link']
-
-
-class Phone:
-    """Operates the page in Chromium, in the time zone of Berlin. Only loopback hosts and insecure.test resolve."""
-
-    def __init__(self, folder, server=None):
-        self.profile = folder / 'browser'
-        self.server = server
-        self.start()
-
-    def start(self):
-        self.process = subprocess.Popen(['chromedriver', '--port=0'], stdout=subprocess.PIPE, text=True,
-                                        env={**os.environ, 'TZ': 'Europe/Berlin'}, start_new_session=True)
-        port = next(line for line in self.process.stdout if 'successfully' in line).split()[-1].rstrip('.')
-        options = webdriver.ChromeOptions()
-        options.binary_location = shutil.which('chromium')
-        options.arguments.extend([
-            '--headless', '--disable-gpu', '--disable-component-update', '--no-proxy-server',
-            # These features start processes that the tests do not use.
-            '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
-            '--host-resolver-rules=MAP insecure.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
-            f'--user-data-dir={self.profile}', '--accept-lang=en-US', *['--no-sandbox'] * (os.geteuid() == 0)])
-        self.driver = webdriver.Remote(f'http://127.0.0.1:{port}', options=options)
-        self.driver.command_executor._commands['executeCdpCommand'] = ('POST', '/session/$sessionId/goog/cdp/execute')
-        self.emulate_screen()
-
-    def emulate_screen(self):
-        self.devtools('Emulation.setDeviceMetricsOverride', width=360, height=740, deviceScaleFactor=1, mobile=False)
-
-    def set_language(self, language):
-        """Sets the language of the current tab."""
-        self.devtools('Emulation.setUserAgentOverride', userAgent=self.evaluate('navigator.userAgent'), acceptLanguage=language)
-
-    def reset(self):
-        """Replaces all tabs with an empty tab, and erases the page's data, because a later server can get the same port."""
-        try:
-            old_tabs = self.driver.window_handles
-            self.driver.switch_to.new_window('tab')
-            for tab in old_tabs:
-                self.devtools('Target.closeTarget', targetId=tab)
-            self.emulate_screen()
-        except WebDriverException:  # A crashed tab must not fail the remaining tests.
-            self.restart()
-        for host in ['127.0.0.1', 'insecure.test']:
-            self.devtools('Storage.clearDataForOrigin', origin=f'http://{host}:{self.server.server_port}',
-                          storageTypes='indexeddb,cache_storage,service_workers')
-
-    def restart(self):
-        """Kills the browser, and starts it again with the same profile."""
-        self.kill()
-        self.start()
-
-    def kill(self):
-        os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.communicate()
-        self.driver.command_executor.close()
-        for name in ['SingletonLock', 'DevToolsActivePort']:
-            (self.profile / name).unlink(missing_ok=True)
-
-    def devtools(self, command, **parameters):
-        return self.driver.execute('executeCdpCommand', {'cmd': command, 'params': parameters})['value']
-
-    def evaluate(self, expression):
-        return self.driver.execute_script(f'return (async () => {expression})()')
-
-    def open(self, url=None):
-        if url:  # Changing only the fragment would not load the page again.
-            self.driver.get('about:blank')
-        self.driver.get(url or self.server.url + '/phone/')
-        wait_for(lambda: self.shows('#home:not([hidden]), #pairing:not([hidden])'))
-
-    def find(self, selector):
-        return self.driver.find_element('xpath' if selector.startswith('/') else 'css selector', selector)
-
-    def shows(self, selector):
-        return self.find(selector).is_displayed()
-
-    def texts(self, selector):
-        return self.evaluate(f'[...document.querySelectorAll({selector!r})].map(node => node.textContent)')
-
-    def tap(self, selector):
-        wait_for(lambda: (node := self.find(selector)).is_displayed() and node.click() is None)
-
-    def pair(self, link):
-        self.open(link)
-        self.tap('#connect')
-        wait_for(lambda: self.shows('.tracker'))
-
-    def type(self, tracker, keys):
-        self.tap(f'//button[.="{tracker}"]')
-        self.driver.switch_to.active_element.send_keys(keys)
-
-    def save(self):
-        self.tap('#save')
-        wait_for(lambda: self.shows('#editor'), False)
-
-    def record(self, *values, tracker='Weight'):
-        for value in values:
-            self.type(tracker, str(value))
-            self.save()
-
-    def delete(self, value):
-        button = f'.delete[aria-label*=" {value}.0"]'
-        self.tap(button)
-        self.driver.switch_to.alert.accept()
-        wait_for(lambda: self.texts(button), [])
-
-    def expect_badges(self, states):
-        """Waits for the states of the listed entries, from the top."""
-        wait_for(lambda: self.evaluate('[...document.querySelectorAll("li")].map(row => row.dataset.state)'), states.split())
-
-    def expect_text(self, selector, part):
-        wait_for(lambda: part in (text := self.find(selector).text) or text)

@@ -1,82 +1,18 @@
-"""Records entries on the phone page, and compares them with the output of `daybook-cli list`."""
+"""Records entries on a phone that may not read, and compares them with the output of `daybook-cli list`."""
 
+import datetime
 import email.utils
-import shutil
-import tempfile
 import threading
 import time
-import unittest
-from pathlib import Path
 
 from selenium.webdriver import Keys
 
-from fixture import Computer, Phone, Server, numbers_of, wait_for
+from browsers import chromium_only
+from fixture import numbers_of, wait_for
+from phonetestcase import PhoneTestCase, now
 
 
-class PhoneTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        # Starting a browser is slow, so the tests share it. Each test has its own server, origin and tab.
-        folder = Path(tempfile.mkdtemp())
-        cls.addClassCleanup(shutil.rmtree, folder, ignore_errors=True)
-        cls.phone = Phone(folder)
-        cls.addClassCleanup(cls.phone.kill)
-
-    def setUp(self):
-        self.folder = Path(tempfile.mkdtemp())
-        self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        self.server = Server(self.folder)
-        self.addCleanup(self.server.close)
-        self.computer = self.add_account('ann')
-        self.phone.server = self.server
-        self.addCleanup(self.phone.reset)
-        self.phone.pair(self.computer.link())
-        wait_for(lambda: self.phone.evaluate('(await navigator.serviceWorker.ready).active.state'), 'activated')
-
-    def tearDown(self):
-        self.server.run('check')
-
-    def add_account(self, username):
-        computer = Computer(self.folder, self.server, username)
-        computer('tracker', 'add', 'Weight', '--field', 'Weight:kg:1')
-        return computer
-
-    def add_trackers(self, **options):
-        for name, arguments in options.items():
-            self.computer('tracker', 'add', name, *arguments.split())
-        self.computer('sync')
-        self.phone.open()
-        wait_for(lambda: len(self.phone.texts('.tracker')), len(options) + 1)
-
-    def go_offline(self):
-        self.server.fault = lambda request: None
-
-    def go_online(self):
-        self.server.fault = None
-        self.phone.evaluate('dispatchEvent(new Event("online"))')
-
-    def intercept_writes(self, handler):
-        self.server.fault = lambda request: handler(request) if '/entries' in request.path else request.forward()
-
-    def lose_responses(self):
-        """Returns a list that receives the key of each write."""
-        keys = []
-        self.intercept_writes(lambda request: request.forward() and keys.append(request.headers['Idempotency-Key']))
-        return keys
-
-    def roll_back(self):
-        """Replaces the database with the backup without telling the server, as in a failover."""
-        self.server.stop()
-        for path in self.folder.glob('server.sqlite*'):
-            path.unlink()
-        shutil.copy(self.folder / 'backup', self.server.database)
-        self.server.start()
-
-    def expect_synced(self, *values):
-        wait_for(self.computer.values, list(values))
-        self.phone.expect_badges('synced ' * len(values))
-        self.assertEqual(self.computer.values(), list(values))
-
+class RecordingTest(PhoneTestCase):
     def test_keeps_entries_and_sends_deletions_over_quota(self):
         self.phone.record(71)
         self.expect_synced(71)
@@ -90,8 +26,9 @@ class PhoneTest(unittest.TestCase):
         self.server.run('account', 'quota', 'none', '--username', 'ann')
         self.go_online()
         self.expect_synced(73)
-        self.phone.expect_text('#status', 'Nothing to send. This page')
+        self.phone.expect_idle()
 
+    @chromium_only
     def test_starts_offline_after_browser_was_killed(self):
         keys = self.lose_responses()
         self.phone.record(71)
@@ -160,7 +97,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.driver.switch_to.new_window('tab')
         self.phone.pair(bob.link())
         self.phone.driver.switch_to.window(first_tab)
-        wait_for(lambda: self.phone.shows('#editor'), False)
+        self.phone.expect_form_closed()
         self.go_online()
         self.phone.record(90)
         self.phone.expect_badges('synced')
@@ -173,12 +110,12 @@ class PhoneTest(unittest.TestCase):
     def test_restores_entries_after_server_restore(self):
         self.phone.record(71, 72)
         self.phone.expect_badges('synced synced')
-        self.server.run('backup', self.folder / 'backup')
+        self.back_up()
         self.phone.record(73)
         self.phone.expect_badges('synced ' * 3)
         self.phone.delete(72)
         self.phone.expect_badges('synced synced')
-        self.phone.expect_text('#status', 'Nothing to send')
+        self.phone.expect_idle()
         self.server.stop()
         self.server.run('restore', self.folder / 'backup')
         self.server.start()
@@ -187,7 +124,7 @@ class PhoneTest(unittest.TestCase):
         self.expect_synced(71, 73)
 
     def test_restoration_overrides_no_record_or_tombstone(self):
-        self.server.run('backup', self.folder / 'backup')
+        self.back_up()
         self.phone.record(71, 72, 73)
         self.expect_synced(71, 72, 73)
         self.phone.record(74)
@@ -203,7 +140,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.expect_badges('synced ' * 3)
 
     def lose_entry_and_its_tracker(self, is_downloaded=True):
-        self.server.run('backup', self.folder / 'backup')
+        self.back_up()
         self.add_trackers(Waist='--field Waist:cm:1')
         self.phone.record(80, tracker='Waist')
         self.phone.expect_badges('synced')
@@ -221,16 +158,23 @@ class PhoneTest(unittest.TestCase):
         self.go_online()
         self.expect_synced()
 
-    def test_reports_edit_of_lost_entry_that_was_uploaded_first(self):
+    def test_applies_edit_of_lost_entry_that_was_uploaded_first(self):
         self.lose_entry_and_its_tracker()
         self.go_offline()
-        self.phone.tap('.edit')
-        self.phone.driver.switch_to.active_element.send_keys('81')
-        self.phone.save()
+        self.phone.edit(80, 81)
+        self.computer('sync')
+        self.go_online()
+        self.expect_synced(81)
+
+    def test_reports_edit_of_lost_entry_that_was_uploaded_with_changes(self):
+        self.lose_entry_and_its_tracker()
+        self.go_offline()
+        self.phone.edit(80, 81)
+        self.computer('edit', self.computer.id_of(80), '--value', '79')
         self.computer('sync')
         self.go_online()
         self.phone.expect_text('li', 'edit was not applied')
-        self.expect_synced(80)
+        self.assertEqual(self.computer.values(), [79])
 
     def test_restores_entry_after_its_lost_tracker(self):
         self.lose_entry_and_its_tracker(is_downloaded=False)
@@ -246,6 +190,7 @@ class PhoneTest(unittest.TestCase):
 
             self.server.fault = shift_date
             self.phone.record(value)
+            self.phone.sync()
             self.phone.expect_text('li', f'{value}.0')
             self.phone.expect_badges('synced synced' if days else 'synced')
         self.assertEqual(self.computer.values(), [71, 72, 73])
@@ -292,7 +237,7 @@ class PhoneTest(unittest.TestCase):
     def test_rejected_entry_is_editable_and_blocks_nothing(self):
         self.add_trackers(Mood='--field Mood::rating5')
         self.intercept_writes(lambda request: None)
-        self.phone.type('Mood', '')
+        self.phone.type('Mood')
         self.phone.tap('//label[.="4 "]')
         self.phone.save()
         self.phone.record(71)
@@ -308,7 +253,7 @@ class PhoneTest(unittest.TestCase):
     def test_rating_keeps_its_scale(self):
         self.add_trackers(Mood='--field Mood::rating5')
         self.go_offline()
-        self.phone.type('Mood', '')
+        self.phone.type('Mood')
         self.phone.tap('//label[.="4 "]')
         self.phone.save()
         self.computer('tracker', 'edit', 'Mood', '--field', 'Mood::rating10')
@@ -327,17 +272,17 @@ class PhoneTest(unittest.TestCase):
         self.phone.tap('.edit')
         self.phone.tap('//option[.="Bank"]')
         self.phone.tap('#save')
-        self.phone.driver.switch_to.alert.dismiss()
+        self.assertIn('fewer values', self.phone.answer(accept=False))
         self.phone.find('#fields input').send_keys('8\n')
         self.expect_synced(-8)
 
     def test_typing_keeps_sign_of_spending(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
-        self.assertEqual(self.phone.texts('#trackers .primary'), ['-3.2\u00a0€'])
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['Add -3.2 €'])
         self.phone.record('4.5\t1', tracker='Coffee')
         self.phone.type('Coffee', '2')
         self.phone.tap('.sign')
-        self.phone.driver.switch_to.active_element.send_keys('0')
+        self.phone.press('0')
         self.phone.save()
         self.phone.expect_badges('synced synced')
         self.assertEqual(list(map(numbers_of, self.computer.entries())), [{'amount': 20}, {'amount': -4.5, 'tip': -1}])
@@ -350,9 +295,9 @@ class PhoneTest(unittest.TestCase):
         self.phone.record(f'{Keys.HOME}4\t{Keys.HOME}30', tracker='Nap')
         self.phone.record(Keys.END + '5', tracker='Coffee')
         for target, keys in [('#fields input', '6'), ('.sign', '7'), ('.sign', '')]:
-            self.phone.type('Water', '')
+            self.phone.type('Water')
             self.phone.tap(target)
-            self.phone.driver.switch_to.active_element.send_keys(keys)
+            self.phone.press(keys)
             self.phone.save()
         self.phone.expect_badges('synced ' * 8)
         self.assertEqual(self.computer.values(), [-7, -5, -1, 1, 2, 3, 6, 4.5 * 3600])
@@ -368,21 +313,21 @@ class PhoneTest(unittest.TestCase):
     def test_saves_displayed_time_after_interruption(self):
         self.phone.type('Weight', '71')
         displayed = self.phone.find('#time').get_property('value')
-        self.phone.evaluate('{ Date = class extends Date { constructor(time = Date.now() + 4e7) { super(time); } }; }')
+        self.phone.set_clock(now() + datetime.timedelta(hours=11))
         self.phone.save()
         self.expect_synced(71)
         self.assertEqual(self.computer.entries()[0]['time'][:16], displayed)
 
     def test_checklist_stores_only_ticked_fields(self):
         self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')
-        self.assertEqual(self.phone.texts('#trackers .primary'), ['+ ✓'])
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['✓'])
         self.phone.record('\t ', tracker='Pills')
         self.phone.record('\t\tforgot', tracker='Floss')
         self.phone.expect_badges('synced synced')
         self.assertEqual(list(map(numbers_of, self.computer.entries())), [{}, {'pm': 1}])
 
     def test_asks_before_repeating_deletion_of_uploaded_entry(self):
-        self.server.run('backup', self.folder / 'backup')
+        self.back_up()
         self.phone.record(71)
         self.expect_synced(71)
         self.phone.delete(71)
@@ -413,8 +358,7 @@ class PhoneTest(unittest.TestCase):
                          [('Cash', 'EUR'), ('Body', 'lb'), ('Body', 'kg')])
 
     def test_revoked_phone_keeps_entries_and_accepts_typed_code(self):
-        phone, = (device for device in self.computer('device', 'list')['devices'] if device.get('scope') == 'phone')
-        self.computer('device', 'sign-out', phone['id'])
+        self.revoke_phone()
         self.phone.record(71)
         self.phone.tap('#revoked a')
         self.phone.tap('#code')
@@ -424,6 +368,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.find('#code').send_keys(self.computer.link().split('#')[1].replace('-', '').lower() + '\n')
         self.expect_synced(71)
 
+    @chromium_only
     def test_full_storage_keeps_input_and_queue(self):
         self.go_offline()
         self.phone.record(71)
@@ -439,6 +384,7 @@ class PhoneTest(unittest.TestCase):
         self.go_online()
         self.expect_synced(71, 72)
 
+    @chromium_only
     def test_works_in_c_locale(self):
         self.phone.set_language('C')
         self.phone.open()
@@ -446,30 +392,35 @@ class PhoneTest(unittest.TestCase):
         self.phone.record(71.5)
         self.expect_synced(71.5)
 
+    @chromium_only
     def test_stores_german_input(self):
         self.phone.set_language('de-DE')
+        self.phone.open()
         self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template count',
                           Bank='--kind amount --field Amount:EUR --spending negative')
         self.phone.evaluate('[1, 2].forEach(() => document.querySelector("#trackers .primary").click())')
-        for text in ['1.234', '1.234,5', '1,2345', '7 2', '1e3', ',', '']:
+        for text in ['1.234', '1.23,5', '1,2345', '7 2', '1e3', ',', '']:
             self.phone.type('Weight', text + '\n')
             self.phone.expect_text('#entry-error', 'Enter')
             self.phone.tap('#cancel')
         self.phone.record('1,234', '72,4', '72.5')
+        self.phone.record('1.234,5', tracker='Bank')
         self.phone.record('7\n30', tracker='Sleep')
         self.phone.record('12,50', tracker='Bank')
         self.phone.type('Pressure', '120\n80\n\tleft\tnach dem Frühstück')
-        self.phone.evaluate('Object.assign(time, {value: "2005-07-01T08:15"}).dispatchEvent(new Event("input", {bubbles: true}))')
+        self.phone.type_time('2005-07-01T08:15')
         self.phone.save()
-        self.phone.expect_badges('synced ' * 7)
-        self.assertEqual(self.computer.values(), [-12.5, 1, 1.234, 72.4, 72.5, 80, 120, 7.5 * 3600])
+        self.phone.expect_badges('synced ' * 8)
+        self.assertEqual(self.computer.values(), [-1234.5, -12.5, 1, 1.234, 72.4, 72.5, 80, 120, 7.5 * 3600])
         entry = self.computer.entries()[-1]
         self.assertEqual([numbers_of(entry), entry['label'], entry['note'], entry['time']],
                          [{'systolic': 120, 'diastolic': 80}, 'left', 'nach dem Frühstück', '2005-07-01T08:15:00+02:00'])
 
+    @chromium_only
     def test_is_installable_translated_and_parses_no_markup(self):
         name = '<img src=x onerror=alert(1)>'
         self.phone.set_language('ko-KR')
+        self.phone.open()
         self.add_trackers(**{name: ''})
         self.phone.record(5, tracker=name)
         self.expect_synced(5)
@@ -479,9 +430,82 @@ class PhoneTest(unittest.TestCase):
         for key, (english, korean) in self.phone.evaluate('(await import("./text.js")).texts').items():
             self.assertEqual(english.count('%'), korean.count('%'), key)
 
+    @chromium_only
     def test_works_and_warns_without_https(self):
         self.assertFalse(self.phone.shows('#no-offline'))
         self.phone.pair(self.computer.link().replace('127.0.0.1', 'insecure.test').replace('/#', '#'))
+        self.go_offline()
         self.phone.record(71)
+        wait_for(lambda: self.phone.shows('#no-offline') and self.phone.shows('#eviction'))
+        self.go_online()
         self.expect_synced(71)
-        self.assertTrue(self.phone.shows('#no-offline') and self.phone.shows('#eviction'))
+
+    def test_reads_numbers_in_format_of_locale(self):
+        numbers_by_locale = {
+            'ko-KR': {'12,000': 12_000, '1,234,567': 1_234_567, '１２０００': 12_000, '12.5': 12.5, '12,0000': None, '1,2,3': None},
+            'en-US': {'1,234.5': 1234.5, '-0.125': -0.125, '72,4': 72.4, '1.2345': None, '1e3': None},
+            'de-DE': {'1.234,5': 1234.5, '1,234': 1.234, '1.234.567': 1_234_567, '72.5': 72.5, '1.234': None},
+            'fr-FR': {'1 234,5': 1234.5, '7 2': None},
+        }
+        for locale, numbers in numbers_by_locale.items():
+            # The query loads the module again, so that it reads the locale again.
+            actual = self.phone.evaluate(f'''{{
+                Object.defineProperty(navigator, "language", {{value: "{locale}", configurable: true}});
+                const {{parseThousandths}} = await import("./values.js?{locale}");
+                return {list(numbers)}.map(text => {{
+                    try {{ return parseThousandths(text) / 1000; }} catch {{ return null; }}
+                }});
+            }}''')
+            self.assertEqual(dict(zip(numbers, actual)), numbers, locale)
+
+    @chromium_only
+    def test_stores_korean_amount(self):
+        self.phone.set_language('ko-KR')
+        self.phone.open()
+        self.add_trackers(Cash='--kind amount --field Amount:KRW')
+        self.phone.type('Cash', '12,0000\n')
+        self.phone.expect_text('#entry-error', '형식으로 입력하세요')
+        self.phone.tap('#cancel')
+        self.phone.record('12,000', tracker='Cash')
+        self.expect_synced(12_000)
+        self.phone.expect_headline('Cash', '12,000 ₩')
+
+    def test_work_for_one_tap_does_not_grow_with_history(self):
+        self.add_trackers(Water='--template count')
+        self.phone.evaluate('''{
+            window.work = {rows: 0, entries: 0};
+            const {createElement} = document;
+            document.createElement = tag => (work.rows += tag === "li", createElement.call(document, tag));
+            const {getAll} = IDBIndex.prototype;
+            IDBIndex.prototype.getAll = function (...parameters) {
+                const request = getAll.apply(this, parameters);
+                request.addEventListener("success", () => work.entries = Math.max(work.entries, request.result.length));
+                return request;
+            };
+
+            const {transact, withIndexKeys} = await import("./database.js");
+            const {newEntry} = await import("./entry.js");
+            const {accountId, trackers} = await (await import("./store.js")).loadSession();
+            const tracker = trackers.find(({name}) => name === "Water");
+            await transact("readwrite", ({records}) => {
+                for (let age = 1; age <= 210; ++age) {
+                    const recordedAt = new Date(Date.now() - (48 + age) * 3_600_000).toISOString();
+                    const entry = newEntry(accountId, tracker, {tracker: tracker.id, values: [tracker.oneTapValue], recordedAt});
+                    records.put(withIndexKeys({...entry, state: "synced", position: -age}));
+                }
+            });
+        }''')
+        self.phone.record(71)
+        self.phone.expect_text('#entries li', 'Synced')
+        self.phone.expect_idle()
+        self.phone.evaluate('work = {rows: 0, entries: 0}')
+        self.phone.tap_separately('.add')
+        wait_for(self.computer.values, [1, 71])
+        self.phone.expect_headline('Water', '1 today')
+        self.phone.expect_idle()
+        work = self.phone.evaluate('work')
+        self.assertIn(work['rows'], [1, 2])  # The new entry, before and after its acknowledgment.
+        self.assertIn(work['entries'], range(1, 11))
+        self.assertEqual(len(self.phone.texts('#entries li')), 5)
+        self.phone.tap('#more')
+        wait_for(lambda: len(self.phone.texts('#entries li')), 25)

@@ -1,0 +1,98 @@
+"""Checks the ways to rescue the entries of an account that the server has lost."""
+
+import json
+
+from fixture import Computer, wait_for
+from phonetestcase import PhoneTestCase
+
+
+class TransferTest(PhoneTestCase):
+    def lose_database(self):
+        """Leaves 71 on the computer and the phone, and the sent 72 and the unsent 73 only on the phone."""
+        self.phone.record(71)
+        self.expect_synced(71)
+        self.phone.record('72\tgym\tafter a run')
+        self.phone.expect_badges('synced synced')
+        self.server.stop()
+        self.phone.record(73)
+        self.server.erase_database()
+        self.server.start()
+
+    def move(self, accept):
+        self.phone.tap('.move')
+        return self.phone.answer(accept)
+
+    def test_moves_entries_after_confirmation_without_duplicates(self):
+        self.lose_database()
+        self.computer('sign-up', *self.computer.account)
+        self.computer('adopt', '--yes')
+        self.phone.pair(self.computer.link())
+        self.phone.expect_text('summary', 'Entries of the earlier account ann on this phone: 3')
+        self.assertIn('(3)', self.move(accept=False))
+        self.phone.expect_idle()
+        self.phone.expect_badges('')
+        self.assertEqual(self.computer.values(), [71])
+        self.move(accept=True)
+        self.expect_synced(71, 72, 73)
+        self.assertEqual(self.phone.texts('summary'), [])
+        self.phone.edit(72, 74)
+        self.phone.delete(73)
+        self.expect_synced(71, 74)
+
+    def test_moves_entries_only_to_tracker_with_same_meaning(self):
+        self.lose_database()
+        self.computer = Computer(self.folder / 'new', self.server, 'ann')
+        self.computer('tracker', 'add', 'Weight', '--field', 'Weight:lb:1')
+        self.phone.pair(self.computer.link())
+        self.phone.tap('.move')
+        self.phone.expect_text('#error', 'not moved: 3')
+        self.computer('tracker', 'edit', 'Weight', '--field', 'Weight:kg:1')
+        self.phone.pair(self.computer.link())
+        self.move(accept=True)
+        self.expect_synced(71, 72, 73)
+
+    def test_saves_entries_as_file_that_imports_without_duplicates(self):
+        self.lose_database()
+        self.computer('sign-up', *self.computer.account)
+        self.computer('adopt', '--yes')
+        self.phone.pair(self.computer.link())
+        # WebDriver has no access to downloads, so catch the file on its way there.
+        self.phone.evaluate('''{
+            URL.createObjectURL = blob => (window.savedFile = blob, "#");
+            HTMLAnchorElement.prototype.click = function () { window.savedName = this.download; };
+        }''')
+        self.phone.tap('.saveFile')
+        wait_for(lambda: self.phone.evaluate('window.savedName?.endsWith(".json")'))
+        path = self.folder / 'phone.json'
+        path.write_text(self.phone.evaluate('savedFile.text()'))
+        self.computer('import', path)
+        self.assertEqual(self.computer.values(), [71, 72, 73])
+        entry = self.computer.entries()[1]
+        self.assertEqual([entry['tracker'], entry['values'], entry['label'], entry['note']],
+                         ['Weight', {'weight': {'number': 72, 'unit': 'kg'}}, 'gym', 'after a run'])
+        self.phone.tap('.remove')
+        self.phone.answer(accept=True)
+        self.phone.expect_texts('summary', [])
+        self.assertNotIn('after a run', self.phone.stored_text())
+
+    def test_sends_queue_of_version_2(self):
+        self.phone.expect_idle()
+        session, = (value for value in json.loads(self.phone.stored_text())[0] if isinstance(value, dict) and 'token' in value)
+        tracker = {key: session['trackers'][0][key] for key in ['id', 'name', 'color', 'fields']}
+        old_session = {'accountId': session['accountId'], 'username': 'ann', 'token': session['token'], 'trackers': [tracker]}
+        body = {'id': '0b0e7c0a-5d0f-4c53-9a43-3f2f4e6a7b11', 'tracker': tracker['id'], 'recordedAt': '2026-01-02T08:00:00.000+01:00',
+                'values': [{'field': 'weight', 'number': 71, 'unit': 'kg', 'scale': 0}]}
+        entry = {'accountId': session['accountId'], 'tracker': tracker, 'body': body, 'key': 'key', 'state': 'pending', 'savedAt': 1}
+        self.phone.driver.get(self.server.url + '/phone/style.css')  # The same origin, without the page's scripts.
+        self.phone.evaluate(f'''new Promise(resolve => {{
+            const name = `daybook ${{new URL(".", location).pathname}}`;
+            indexedDB.deleteDatabase(name);
+            const opening = indexedDB.open(name, 1);
+            opening.onupgradeneeded = () => {{
+                opening.result.createObjectStore("settings").put({json.dumps(old_session)}, "session");
+                opening.result.createObjectStore("entries", {{keyPath: "body.id"}}).put({json.dumps(entry)});
+            }};
+            opening.onsuccess = () => resolve(opening.result.close());
+        }})''')
+        self.phone.open()
+        self.expect_synced(71)
