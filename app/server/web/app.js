@@ -80,7 +80,7 @@ function hideToast() {
 function showSaved(tracker, content, undo) {
   hideToast();
   setText('error', '');
-  setText('toast-text', tr('saved', tracker.name, formatValues(tracker, content.values).join(' · ')));
+  setText('toast-text', tr('saved', [tracker.name, ...formatValues(tracker, content.values)].join(' · ')));
   byId('undo').hidden = false;
   byId('undo').onclick = () => {
     if (isDoubleTap('undo'))

@@ -200,7 +200,7 @@ function oneTapButton(tracker, value, isDone, actions) {
   const text = formatValue(field, value);
   let caption = tr('add', text);
   if (field.input === 'check')
-    caption = '✓';
+    caption = isDone ? '✓' : tr('markDone');
   else if (tracker.subject === 'medication' && !field.unit)
     caption = tr('addDose');
   return button({

@@ -27,10 +27,13 @@ export function reject(input, error) {
 /** @param {HTMLInputElement} input */
 const shownText = input => input.value || input.placeholder;
 
-/** @param {HTMLInputElement} input */
-function readThousandths(input) {
+/**
+ * @param {HTMLInputElement} input
+ * @param {Field} field
+ */
+function readThousandths(input, {unit}) {
   try {
-    return parseThousandths(shownText(input));
+    return parseThousandths(shownText(input), unit);
   } catch (error) {
     return reject(input, error);
   }
@@ -101,7 +104,7 @@ function numberEditor(field, number) {
   return {
     node: element('div', {className: hasSign ? 'row' : 'narrow'}, label, hasSign && signButton(field, input)),
     read() {
-      const thousandths = readThousandths(input);
+      const thousandths = readThousandths(input, field);
       return thousandths === undefined ? undefined : thousandths / 1000;
     },
   };
@@ -120,7 +123,7 @@ function partsEditor(field, number, tracker) {
     read() {
       let sum;
       for (const [index, input] of inputs.entries()) {
-        const thousandths = readThousandths(input);
+        const thousandths = readThousandths(input, field);
         const {size} = parts[index];
         if (/[-−]/.test(shownText(input)) || (size > 1 && (thousandths ?? 0) % 1000 !== 0))
           reject(input, new Problem('invalidPart'));

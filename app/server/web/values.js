@@ -16,6 +16,10 @@ const format = (number, options) =>
 /** @param {number} number */
 export const formatForInput = number => format(number, {useGrouping: false});
 
+/** @param {string} unit */
+const currencyFormat = unit =>
+  /^[A-Z]{3}$/.test(unit) ? new Intl.NumberFormat(locale, {style: 'currency', currency: unit}) : undefined;
+
 /**
  * Replaces the variants of digits, spaces, apostrophes and the minus sign with those of ASCII.
  * @param {string} text
@@ -44,10 +48,11 @@ function withoutGroups(text, separator) {
  * Returns the number in `input` in thousandths, or undefined if there is none. Throws a Problem.
  *
  * Follows the separators of the locale. A phone's keypad may have only the decimal separator of another language, so
- * that one is also accepted where it cannot separate groups.
+ * that one is also accepted where it cannot separate groups, unless `unit` has no fractions.
  * @param {string} input
+ * @param {string} unit
  */
-export function parseThousandths(input) {
+export function parseThousandths(input, unit) {
   const text = toAscii(input);
   if (text === '' || text === '-')
     return undefined;
@@ -60,7 +65,8 @@ export function parseThousandths(input) {
   if (thousands && unsigned.includes(otherSeparator) && groupSeparator !== ',')
     throw new Problem('ambiguousNumber', text, sign + thousands + units, sign + thousands + decimalSeparator + units);
 
-  const usesOtherSeparator = /^(0[.,]\d{3}|\d*[.,]\d{0,2})$/.test(unsigned) && unsigned.includes(otherSeparator);
+  const hasFractions = currencyFormat(unit)?.resolvedOptions().maximumFractionDigits !== 0;
+  const usesOtherSeparator = hasFractions && unsigned.includes(otherSeparator) && /^(0[.,]\d{3}|\d*[.,]\d{0,2})$/.test(unsigned);
   const [whole, fraction = '', ...rest] = unsigned.split(usesOtherSeparator ? otherSeparator : decimalSeparator);
   const digits = withoutGroups(whole, groupSeparator) ?? whole;
   const isValid = rest.length === 0 && /^\d{0,12}$/.test(digits) && /^\d{0,3}0*$/.test(fraction) && digits + fraction !== '';
@@ -92,10 +98,7 @@ export function splitNumber(number, parts) {
  * @param {string} unit
  */
 export function unitSymbol(unit) {
-  if (!/^[A-Z]{3}$/.test(unit))
-    return unit;
-  const parts = new Intl.NumberFormat(locale, {style: 'currency', currency: unit}).formatToParts(0);
-  return parts.find(({type}) => type === 'currency')?.value ?? unit;
+  return currencyFormat(unit)?.formatToParts(0).find(({type}) => type === 'currency')?.value ?? unit;
 }
 
 /**
