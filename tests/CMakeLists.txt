@@ -236,7 +236,10 @@ add_test(NAME patroni CONFIGURATIONS Full
 set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
 add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/run ${test_programs})
-set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Start the longest test first.
+add_test(NAME web_webkit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/run ${test_programs})
+set_tests_properties(web_webkit PROPERTIES ENVIRONMENT DAYBOOK_BROWSER=webkit)
+set_tests_properties(web web_webkit PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Start the longest tests first.
+add_test(NAME web_types COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/check-types)
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
@@ -254,8 +257,8 @@ get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} conformance_postgresql_2 tst_checkcommand tst_copycommand tst_databasetimeout
   tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback)
-# conda-forge lacks Chromium, PgBouncer, desktop-file-utils and a Qt with libproxy.
-daybook_label_tests(debian web tst_postgresql packaging desktop_proxy)
+# conda-forge lacks the tools for the phone page, PgBouncer, desktop-file-utils and a Qt with libproxy.
+daybook_label_tests(debian web web_webkit web_types tst_postgresql packaging desktop_proxy)
 
 # A test in a folder without a group would never run.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS tst_*.cpp)

@@ -95,7 +95,7 @@ class WebKitPhone(Phone):
         with socket.create_server(('127.0.0.1', 0)) as probe:  # The driver cannot report a port of its own choice.
             port = probe.getsockname()[1]
         self.process = subprocess.Popen(['WebKitWebDriver', '--host=127.0.0.1', f'--port={port}'], env=self.environment,
-                                        stderr=subprocess.DEVNULL, start_new_session=True)
+                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
         wait_for(lambda: webdriver.common.utils.is_connectable(port, '127.0.0.1'))
         self.driver = webdriver.Remote(f'http://127.0.0.1:{port}', options=ArgOptions())
         self.driver.set_window_size(WIDTH, HEIGHT)

@@ -2,7 +2,8 @@
 
 import json
 
-from selenium.common.exceptions import ElementClickInterceptedException, NoAlertPresentException
+from selenium.common.exceptions import ElementClickInterceptedException, ElementNotInteractableException, NoAlertPresentException
+from selenium.webdriver import Keys
 
 from fixture import wait_for
 
@@ -78,7 +79,8 @@ class Phone:
                 return False
             try:
                 node.click()
-            except ElementClickInterceptedException:  # The status bar covers the bottom of the screen.
+            except (ElementClickInterceptedException, ElementNotInteractableException):
+                # The status bar covers the bottom of the screen, and WebKit does not always scroll.
                 self.driver.execute_script('arguments[0].scrollIntoView({block: "center"})', node)
                 return False
             return True
@@ -91,8 +93,8 @@ class Phone:
         self.tap(selector)
 
     def press(self, keys):
-        if keys:  # WebKit rejects an empty text.
-            self.driver.switch_to.active_element.send_keys(keys)
+        if keys:  # WebKit rejects an empty text, and ignores a line feed.
+            self.driver.switch_to.active_element.send_keys(keys.replace('\n', Keys.ENTER))
 
     def answer(self, accept):
         """Accepts or dismisses the page's question, and returns its text with ordinary spaces."""

@@ -30,7 +30,7 @@ class OverviewTest(PhoneTestCase):
     def test_answers_whether_pill_was_taken_today(self):
         self.add_trackers(Pill='--template medication')
         self.add_on_computer('Pill', 1, day_at(-1, '08:00'))
-        self.computer('add', '--tracker', 'Pill', '--value', '0', '--at', str(now().date()))
+        self.computer('add', '0', '--tracker', 'Pill', '--at', str(now().date()))
         self.sync_both()
         self.phone.expect_text(card('Pill'), 'Today: 1')
         self.phone.expect_headline('Pill', 'Not taken today')

@@ -269,11 +269,12 @@ class RecordingTest(PhoneTestCase):
         self.phone.record('8\t\tlunch', tracker='Cash')
         self.phone.pair(self.computer.link('--tracker', 'Bank'))
         self.go_online()
+        self.phone.expect_badges('rejected')
         self.phone.tap('.edit')
         self.phone.tap('//option[.="Bank"]')
         self.phone.tap('#save')
         self.assertIn('fewer values', self.phone.answer(accept=False))
-        self.phone.find('#fields input').send_keys('8\n')
+        self.phone.find('#fields input').send_keys('8', Keys.ENTER)
         self.expect_synced(-8)
 
     def test_typing_keeps_sign_of_spending(self):
@@ -305,10 +306,15 @@ class RecordingTest(PhoneTestCase):
     def test_only_deletion_removes_default_or_sign(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
         values_by_keys = {'\t1': -3.2, Keys.BACKSPACE + '\t1': None, Keys.BACKSPACE + '2': -2, Keys.BACKSPACE * 2 + '3': 3,
-                          '-4': -4, f'5\t{Keys.SHIFT}\t{Keys.NULL}5': -5, f'6{Keys.HOME}{Keys.DELETE}': 6}
+                          '-4': -4, f'6{Keys.HOME}{Keys.DELETE}': 6}
         self.phone.record(*values_by_keys, tracker='Coffee')
-        self.phone.expect_badges('synced ' * len(values_by_keys))
-        self.assertCountEqual([numbers_of(entry).get('amount') for entry in self.computer.entries()], values_by_keys.values())
+        self.phone.type('Coffee', '9')
+        self.phone.evaluate('document.activeElement.select()')
+        self.phone.press('5')
+        self.phone.save()
+        amounts = [*values_by_keys.values(), -5]
+        self.phone.expect_badges('synced ' * len(amounts))
+        self.assertCountEqual([numbers_of(entry).get('amount') for entry in self.computer.entries()], amounts)
 
     def test_saves_displayed_time_after_interruption(self):
         self.phone.type('Weight', '71')
@@ -320,7 +326,7 @@ class RecordingTest(PhoneTestCase):
 
     def test_checklist_stores_only_ticked_fields(self):
         self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')
-        self.assertEqual(self.phone.texts('#trackers .primary'), ['✓'])
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['Mark Done'])
         self.phone.record('\t ', tracker='Pills')
         self.phone.record('\t\tforgot', tracker='Floss')
         self.phone.expect_badges('synced synced')
@@ -362,10 +368,10 @@ class RecordingTest(PhoneTestCase):
         self.phone.record(71)
         self.phone.tap('#revoked a')
         self.phone.tap('#code')
-        self.phone.find('#code').send_keys('wrong\n')
+        self.phone.press('wrong\n')
         self.phone.expect_text('#pairing-error', 'expired or was already used')
         self.phone.find('#code').clear()
-        self.phone.find('#code').send_keys(self.computer.link().split('#')[1].replace('-', '').lower() + '\n')
+        self.phone.find('#code').send_keys(self.computer.link().split('#')[1].replace('-', '').lower(), Keys.ENTER)
         self.expect_synced(71)
 
     @chromium_only
@@ -453,7 +459,7 @@ class RecordingTest(PhoneTestCase):
                 Object.defineProperty(navigator, "language", {{value: "{locale}", configurable: true}});
                 const {{parseThousandths}} = await import("./values.js?{locale}");
                 return {list(numbers)}.map(text => {{
-                    try {{ return parseThousandths(text) / 1000; }} catch {{ return null; }}
+                    try {{ return parseThousandths(text, "") / 1000; }} catch {{ return null; }}
                 }});
             }}''')
             self.assertEqual(dict(zip(numbers, actual)), numbers, locale)
@@ -463,9 +469,10 @@ class RecordingTest(PhoneTestCase):
         self.phone.set_language('ko-KR')
         self.phone.open()
         self.add_trackers(Cash='--kind amount --field Amount:KRW')
-        self.phone.type('Cash', '12,0000\n')
-        self.phone.expect_text('#entry-error', '형식으로 입력하세요')
-        self.phone.tap('#cancel')
+        for text in ['12,0000', '12,00']:
+            self.phone.type('Cash', text + '\n')
+            self.phone.expect_text('#entry-error', '형식으로 입력하세요')
+            self.phone.tap('#cancel')
         self.phone.record('12,000', tracker='Cash')
         self.expect_synced(12_000)
         self.phone.expect_headline('Cash', '12,000 ₩')
