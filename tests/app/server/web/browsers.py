@@ -10,6 +10,7 @@ import unittest
 from selenium import webdriver
 from selenium.common.exceptions import WebDriverException
 from selenium.webdriver.common.options import ArgOptions
+from selenium.webdriver.common.utils import is_connectable
 
 from fixture import wait_for
 from phone import Phone
@@ -96,7 +97,7 @@ class WebKitPhone(Phone):
             port = probe.getsockname()[1]
         self.process = subprocess.Popen(['WebKitWebDriver', '--host=127.0.0.1', f'--port={port}'], env=self.environment,
                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
-        wait_for(lambda: webdriver.common.utils.is_connectable(port, '127.0.0.1'))
+        wait_for(lambda: is_connectable(port, '127.0.0.1'))
         self.driver = webdriver.Remote(f'http://127.0.0.1:{port}', options=ArgOptions())
         self.driver.set_window_size(WIDTH, HEIGHT)
 

@@ -181,5 +181,5 @@ class Phone:
         self.expect_texts(f'{card(tracker)}//*[contains(@class, "headline")]', [text])
 
     def expect_idle(self):
-        """Waits until the queue is sent, and the overview is up to date."""
+        """Waits until nothing is queued, and the last sync has succeeded."""
         self.expect_texts('#status', ['Synced'])

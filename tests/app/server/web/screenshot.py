@@ -6,28 +6,38 @@ import sys
 import tempfile
 from pathlib import Path
 
-from fixture import Computer, Phone, Server, wait_for
+from browsers import HEIGHT, WIDTH, ChromiumPhone
+from fixture import Computer, Server
+from phone import card
+from phonetestcase import day_at
+
+TEMPLATES = {'Blood Pressure': 'blood-pressure', 'Daily Walk': 'habit', 'Electricity': 'electricity', 'Expenses': 'money',
+             'Medication': 'medication', 'Mood': 'mood'}
+ENTRIES = [('Blood Pressure', '124/81/66', -1, '21:30', ''), ('Daily Walk', '1', -1, '18:45', ''),
+           ('Electricity', '18432.5', -5, '09:00', ''), ('Expenses', '900', -4, '09:00', 'Rent'),
+           ('Expenses', '2.9', -2, '08:10', 'Transport'), ('Expenses', '34.2', -1, '17:05', 'Groceries')]
 
 with contextlib.ExitStack() as stack:
     folder = Path(stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
     server = stack.enter_context(contextlib.closing(Server(folder)))
     computer = Computer(folder, server, 'demo')
-    for name, template in [('Blood Pressure', 'blood-pressure'), ('Daily Walk', 'habit'), ('Electricity', 'electricity')]:
+    for name, template in TEMPLATES.items():
         computer('tracker', 'add', name, '--template', template)
-    phone = Phone(folder, server)
-    stack.callback(phone.kill)
-    phone.devtools('Emulation.setDeviceMetricsOverride', width=360, height=740, deviceScaleFactor=2, mobile=True)
-    phone.devtools('Browser.grantPermissions', permissions=['durableStorage'])  # As for an installed app.
-    phone.pair(computer.link())
-    phone.tap('#trackers .primary')
-    phone.record('124\n81\n66', tracker='Blood Pressure')
-    phone.expect_badges('synced synced')
-    server.fault = lambda request: None
-    phone.record(18432.5, tracker='Electricity')
-    wait_for(lambda: phone.texts('#toast'), [''])
+    computer('tracker', 'edit', 'Expenses', '--field', 'Amount:EUR:2', '--field', 'Income:EUR:2')
+    for tracker, value, days, clock, label in ENTRIES:
+        computer('add', value, '--tracker', tracker, '--at', day_at(days, clock).isoformat(), '--label', label)
+    phone = stack.enter_context(contextlib.closing(ChromiumPhone(folder)))
+    phone.server = server
+    phone.devtools('Emulation.setDeviceMetricsOverride', width=WIDTH, height=HEIGHT, deviceScaleFactor=2, mobile=True)
+    phone.pair(computer.link('--read'))
+    phone.tap(f'{card("Medication")}//button[.="Add Dose"]')
+    phone.expect_badges('synced')
+    phone.expect_texts('#toast-text', [''])
+    phone.evaluate('scrollTo(0, 0)')
     phone.driver.save_screenshot(f'{folder}/1.png')
     phone.devtools('Emulation.setEmulatedMedia', features=[{'name': 'prefers-color-scheme', 'value': 'dark'}])
-    phone.type('Blood Pressure', '120\n80\n64')
+    phone.type('Expenses', '12.50')
+    phone.tap('//*[@id="label-buttons"]/*[.="Groceries"]')
     phone.driver.save_screenshot(f'{folder}/2.png')
     subprocess.run(['convert', folder / '1.png', folder / '2.png', '-bordercolor', 'gray', '-border', '2', '+append',
                     '-strip', sys.argv[1]], check=True)
