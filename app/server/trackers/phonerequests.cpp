@@ -3,6 +3,7 @@
 #include "app/server/trackers/entrydraft.h"
 #include "models/calendar/accountsettings.h"
 #include "models/tracker/checkedentry.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/jsonwriter.h"
@@ -190,6 +191,8 @@ QByteArray encodeDefinition(const Tracker &tracker)
     if (hasDescendingPair(tracker))
         writer.rawJson("descending",
                        jsonArray({jsonString(visibleFields[0].key), jsonString(visibleFields[1].key)}));
+    if (const auto key = pairedIncomeKey(tracker))
+        writer.text("pairedIncome", *key);
     if (const auto value = oneTapValue(tracker))
         writer.rawJson("oneTapValue", encodePhoneValue(*value));
     return writer.object();

@@ -93,7 +93,7 @@ function signButton(field, input) {
   return button;
 }
 
-/** @type {EditorFactory} */
+/** @type {(field: Field, number: number | undefined) => Editor} */
 function numberEditor(field, number) {
   const emptyText = field.spendingIsNegative ? '-' : '';
   const input = numberInput('decimal', number === undefined ? emptyText : formatForInput(number));
@@ -158,5 +158,40 @@ function ratingEditor(field, number = 0) {
 /** @type {Record<Field['input'], EditorFactory>} */
 const factories = {number: numberEditor, duration: partsEditor, stones: partsEditor, check: checkEditor, rating: ratingEditor};
 
-/** @type {EditorFactory} */
-export const createEditor = (field, number, tracker) => factories[field.input](field, number, tracker);
+/**
+ * Returns the editors of the spending `field` and its income, which share one input and a switch.
+ * As in the app, typed spending is positive even if the tracker stores it as negative.
+ * @param {Field} field
+ * @param {number | undefined} spending
+ * @param {number | undefined} income
+ * @returns {[Editor, Editor]}
+ */
+function amountEditors(field, spending, income) {
+  /** @param {number | undefined} number */
+  const convertSign = number => number && field.spendingIsNegative ? -number : number;
+  const amount = numberEditor({...field, name: tr('amount'), spendingIsNegative: false}, income ?? convertSign(spending));
+  const spendingInput = element('input', {type: 'radio', name: 'direction', checked: income === undefined});
+  const incomeInput = element('input', {type: 'radio', name: 'direction', checked: income !== undefined});
+  const choices = element('div', {className: 'choices'},
+    element('label', {className: 'choice'}, spendingInput, tr('spending')),
+    element('label', {className: 'choice'}, incomeInput, tr('income')));
+  return [
+    {node: amount.node, read: () => incomeInput.checked ? undefined : convertSign(amount.read())},
+    {node: choices, read: () => incomeInput.checked ? amount.read() : undefined},
+  ];
+}
+
+/**
+ * Returns one editor for each field of `tracker`.
+ * @param {Tracker} tracker
+ * @param {(number | undefined)[]} numbers The initial number of each field.
+ */
+export function createEditors(tracker, numbers) {
+  const {fields, pairedIncome} = tracker;
+  const editors = fields.map((field, index) => factories[field.input](field, numbers[index], tracker));
+  const incomeIndex = fields.findIndex(({key}) => key === pairedIncome);
+  // An entry with both amounts needs two inputs.
+  if (incomeIndex > 0 && (numbers[0] === undefined || numbers[incomeIndex] === undefined))
+    [editors[0], editors[incomeIndex]] = amountEditors(fields[0], numbers[0], numbers[incomeIndex]);
+  return editors;
+}

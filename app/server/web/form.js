@@ -2,7 +2,7 @@
 // always saved with the unit that the user saw.
 
 import {byId, element, renderList, setText, trackerIcon} from './dom.js';
-import {createEditor, reject} from './editors.js';
+import {createEditors, reject} from './editors.js';
 import * as store from './store.js';
 import {findDoubts, numberOf} from './summary.js';
 import {Problem, errorText, tr} from './text.js';
@@ -170,7 +170,7 @@ export class EntryForm {
   #showTracker() {
     const {tracker, entry} = this.#draft;
     const values = this.#initialValues();
-    this.#editors = tracker.fields.map(field => createEditor(field, numberOf({values}, field), tracker));
+    this.#editors = createEditors(tracker, tracker.fields.map(field => numberOf({values}, field)));
     byId('title').replaceChildren(trackerIcon(tracker), entry ? tr('editTitle', tracker.name) : tracker.name);
     byId('fields').replaceChildren(...this.#editors.map(({node}) => node));
     const isJournal = tracker.subject === 'journal';

@@ -38,6 +38,8 @@ interface Tracker {
   oneTapValue?: Value;
   /** The keys of two fields whose first value is usually the higher one. */
   descending?: [string, string];
+  /** The key of the income field that shares one input with the first field. */
+  pairedIncome?: string;
 }
 
 /** The body of a creation or an update, without the `id`. */

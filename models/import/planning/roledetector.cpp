@@ -353,9 +353,10 @@ void RoleDetector::detectOwnColumns()
     assignNamed(ColumnRole::Tracker, {Term::Tracker});
     for (const ColumnRole role : allColumnRoles()) {
         assignWhere(role, [field = additionalFieldOf(role)](const ColumnSummary &column) {
-            return field && column.maxLength <= field->maximumCodePoints &&
-                   QStringList{field->name, fieldTitle(field->name)}.contains(column.name.name,
-                                                                              Qt::CaseInsensitive);
+            if (!field || column.maxLength > field->maximumCodePoints)
+                return false;
+            const QStringList names{field->name, fieldTitle(field->name)};
+            return names.contains(column.name.name, Qt::CaseInsensitive);
         });
     }
 }

@@ -14,7 +14,7 @@ enum class AccessScope {
     Device,   ///< all requests; the scope of a session that was started with the password
     AddOnly,  ///< an API token that can only add records
     ReadOnly, ///< an API token that can only read records and the change feed
-    Phone,    ///< a paired web app, which can add records and delete its own; see Pairing
+    Phone,    ///< a paired web app, which is limited by its grants; see Pairing
 };
 
 /// Returns the name of \p scope in the protocol: `device`, `add`, `read` or `phone`.

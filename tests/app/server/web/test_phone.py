@@ -277,6 +277,26 @@ class RecordingTest(PhoneTestCase):
         self.phone.find('#fields input').send_keys('8', Keys.ENTER)
         self.expect_synced(-8)
 
+    def test_money_has_one_amount_and_a_switch(self):
+        self.add_trackers(Cash='--template money', Bank='--template money --spending negative')
+        self.phone.record('8', tracker='Cash')
+        self.phone.record('9', '-4', tracker='Bank')
+        self.phone.type('Bank', '900')
+        self.assertEqual(len(self.phone.texts('#fields input[inputmode]')), 1)
+        self.phone.tap('//label[.="Income"]')
+        self.phone.find('#note').send_keys('salary')
+        wait_for(lambda: 'salary' in self.phone.stored_text())
+        self.phone.open()  # The draft includes the switch.
+        self.phone.type('Bank')
+        self.phone.save()
+        self.phone.expect_badges('synced ' * 4)
+        self.assertEqual(list(map(numbers_of, self.computer.entries())), [{'income': 900}, {'amount': 4}, {'amount': -9}, {'amount': 8}])
+
+        self.phone.tap_separately('.edit')
+        self.phone.tap('//label[.="Spending"]')
+        self.phone.save()
+        wait_for(lambda: numbers_of(self.computer.entries()[0]), {'amount': -900})
+
     def test_typing_keeps_sign_of_spending(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
         self.assertEqual(self.phone.texts('#trackers .primary'), ['Add -3.2 €'])
