@@ -340,6 +340,7 @@ class RecordingTest(PhoneTestCase):
         self.phone.type('Weight', '71')
         displayed = self.phone.find('#time').get_property('value')
         self.phone.set_clock(now() + datetime.timedelta(hours=11))
+        wait_for(lambda: self.phone.shows('#form-wrong-clock'))  # The warning moves the Save button.
         self.phone.save()
         self.expect_synced(71)
         self.assertEqual(self.computer.entries()[0]['time'][:16], displayed)
