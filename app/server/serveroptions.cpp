@@ -672,6 +672,18 @@ Result<void> applySettings(ServerOptions &options, const OptionValues &commandLi
 /// Selects the certificate of a home server. It is a file of its own, so that it outlasts a lost database.
 Result<void> applyHome(ServerOptions &options, const QProcessEnvironment &environment)
 {
+    const QString &location = options.service.databaseLocation;
+    const QDir folder = QFileInfo(isPostgres(location) ? defaultDatabase(environment) : location).dir();
+    const QString keyFile = folder.filePath(u"home.pem"_s);
+    // After "serve --home", a link for the default address would not work.
+    const bool printsLink = options.command == Command::Invite || options.command == Command::PrintLink;
+    const bool hasDefaultAddress = options.http.host == ServerOptions().http.host &&
+                                   options.http.port == ServerOptions().http.port &&
+                                   options.http.tlsKey.isEmpty() && options.service.publicUrl.isEmpty();
+    if (printsLink && hasDefaultAddress && !options.isHome && QFileInfo::exists(keyFile)) {
+        options.isHome = true;
+        options.http.host = u"0.0.0.0"_s;
+    }
     if (!options.isHome)
         return options.command == Command::PrintLink ? usageError(u"\"link\" requires --home."_s)
                                                      : Result<void>();
@@ -679,9 +691,7 @@ Result<void> applyHome(ServerOptions &options, const QProcessEnvironment &enviro
         return usageError(u"--home has its own certificate. Remove --tls-cert and --tls-key, or --home."_s);
     if (options.service.registrationOpen)
         return usageError(u"With --home, each account needs an invitation. Remove --registration open."_s);
-    const QString &location = options.service.databaseLocation;
-    const QDir folder = QFileInfo(isPostgres(location) ? defaultDatabase(environment) : location).dir();
-    options.http.tlsCertificate = options.http.tlsKey = folder.filePath(u"home.pem"_s);
+    options.http.tlsCertificate = options.http.tlsKey = keyFile;
     return {};
 }
 

@@ -79,6 +79,7 @@ ExportedRow parseJsonEntry(const JsonElement &element)
     const QLatin1StringView version("version");
     if (change == "changed"_L1)
         entry.baseVersion = members.has(version) ? members.integer(version, 0) : 0;
+    entry.skipIfDeleted = members.optionalBoolean("skipIfDeleted");
     if (!members.isValid())
         return invalidJsonRow(element.line, members.problem().detail);
     if (change == "deleted"_L1)

@@ -168,6 +168,11 @@ Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, Mode m
 
 Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
 {
+    if (entry.skipIfDeleted && entry.id && !m_restoresDeleted) {
+        TRY_ASSIGN(const QList<IdState> states, importedIdStates(*m_store, {*entry.id}));
+        if (states.first() == IdState::Deleted)
+            return Decision{ImportOutcome::Deleted};
+    }
     TRY_ASSIGN(const auto existing, entryToEdit(entry));
     if (existing)
         return Decision{.outcome = ImportOutcome::Changed, .edited = existing};

@@ -36,6 +36,15 @@ private Q_SLOTS:
         QCOMPARE(run(*m_device, u"add 1"_s).exitCode, 0);
     }
 
+    void linksOfHomeServerNeedNoOption()
+    {
+        for (const QString &command : {u"invite"_s, u"link"_s}) {
+            QByteArray output;
+            m_server->run({command}, {}, &output);
+            QCOMPARE(Invitation::fromLink(QString::fromUtf8(output)).value().key, printedLink(command).key);
+        }
+    }
+
     void parsesLinks_data()
     {
         QTest::addColumn<QString>("text");

@@ -28,8 +28,10 @@ public:
         for (const QStringList all = grants.value_or(QStringList()); const QString &grant : all) {
             if (!grant.startsWith(trackerGrantPrefix))
                 continue;
-            if (const auto id = RecordId::fromString(grant.sliced(trackerGrantPrefix.size())))
+            if (const auto id = RecordId::fromString(grant.sliced(trackerGrantPrefix.size()))) {
+                m_ids += *id;
                 m_targets += mergeTarget(m_trackers.forId(*id));
+            }
         }
     }
 
@@ -40,6 +42,12 @@ public:
     bool contains(const Tracker &tracker) const
     {
         return tracker.stored.record && (m_includesAll || m_targets.contains(mergeTarget(tracker)));
+    }
+
+    /// Returns true if a grant covers \p tracker without a merge, which could expose other entries.
+    bool containsDirectly(const Tracker &tracker) const
+    {
+        return m_includesAll || m_ids.contains(tracker.id);
     }
 
 private:
@@ -53,6 +61,7 @@ private:
 
     TrackerList m_trackers;
     bool m_includesAll;
+    QSet<RecordId> m_ids;
     QSet<RecordId> m_targets;
 };
 
@@ -118,8 +127,9 @@ PhoneValue toPhoneValue(const TrackerField &field, const Quantity &value)
     const auto conversion = field.accepts(value.unit) ? conversionBetween(value.unit, unit) : std::nullopt;
     if (!conversion)
         return {field.key, value};
+    const int decimals = field.type == FieldType::Number ? field.decimals.value_or(3) : 3;
     const auto rounded =
-        Decimal::fromJsonNumber((*conversion)(Rational(value.number)).toString().toStdString());
+        Decimal::fromJsonNumber((*conversion)(Rational(value.number)).toString(decimals).toStdString());
     if (!rounded)
         return {field.key, value};
     return {field.key, {*rounded, unit}, scaleOf(field)};
@@ -279,7 +289,7 @@ RecordDraft readPhoneEntry(ObjectReader &members)
 /// The part of an account that a phone shows.
 struct PhoneView
 {
-    TrackerList allTrackers;
+    GrantedTrackers granted;
     QList<Tracker> shownTrackers;
     int dayStartHour = 0;
 };
@@ -297,7 +307,7 @@ Decoded<PhoneView> readPhoneView(const DraftContext &context)
     shown.removeIf([&granted](const Tracker &tracker) {
         return !isAvailableOnPhone(tracker) || !granted.contains(tracker);
     });
-    return PhoneView{granted.trackers(), shown, AccountSettings::from(*settings).dayStartHour};
+    return PhoneView{granted, shown, AccountSettings::from(*settings).dayStartHour};
 }
 
 bool canRead(const DraftContext &context) { return !context.grants || context.grants->contains(readGrant); }
@@ -310,13 +320,13 @@ QList<Entry> recentEntries(const DraftContext &context, const PhoneView &view, c
     constexpr int maxEntries = 300; // A glucose sensor adds 288 entries per day.
     const qint64 maxSortKey = EntryTime(view.dayStartHour > 0 ? day.addDays(1) : day).sortKey();
     QList<Entry> entries;
-    for (const QList<RecordId> origins = view.allTrackers.originsOf(tracker.id);
+    for (const QList<RecordId> origins = view.granted.trackers().originsOf(tracker.id);
          const RecordId &origin : origins) {
         for (const QList<Record> records =
                  context.latest(entryCollection().name, origin.toString(), maxSortKey, maxEntries);
              const Record &record : records) {
             Entry entry = Entry::from(record);
-            entry.fields = view.allTrackers.followMerges(entry.fields);
+            entry.fields = view.granted.trackers().followMerges(entry.fields);
             if (entry.fields.trackerId == tracker.id && entry.fields.recordedAt.day(view.dayStartHour) <= day)
                 entries += entry;
         }
@@ -370,8 +380,12 @@ QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, co
         .boolean("hasMoreToday", entriesOfDay.size() > maxEntriesOfDay)
         .rawJson("labels", jsonArray(labels.mid(0, maxLabels)))
         .rawJson("ranges", jsonArray(ranges));
+    // Except in a journal, a note must not replace the last reading or dose.
+    const auto last = std::ranges::find_if(entries, [&tracker](const Entry &entry) {
+        return tracker.subject() == Subject::Journal || !entry.fields.values.isEmpty();
+    });
     if (!entries.isEmpty())
-        writer.rawJson("last", encodeReadableEntry(tracker, entries.first()));
+        writer.rawJson("last", encodeReadableEntry(tracker, last != entries.end() ? *last : entries.first()));
     return writer.object();
 }
 
@@ -404,8 +418,10 @@ Decoded<QByteArray> readPhoneOverview(const DraftContext &context, const QUrlQue
                                                   today.toString(Qt::ISODate))}});
     TRY_ASSIGN(const PhoneView view, readPhoneView(context));
     QList<QByteArray> overviews;
-    for (const Tracker &tracker : view.shownTrackers)
-        overviews += encodeOverview(context, view, tracker, day);
+    for (const Tracker &tracker : view.shownTrackers) {
+        if (view.granted.containsDirectly(tracker))
+            overviews += encodeOverview(context, view, tracker, day);
+    }
     return JsonWriter().rawJson("trackers", jsonArray(overviews)).object();
 }
 

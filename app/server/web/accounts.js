@@ -2,8 +2,8 @@
 
 import {element} from './dom.js';
 import * as store from './store.js';
-import {Problem, tr} from './text.js';
-import {planMove, toExportFile} from './transfer.js';
+import {tr} from './text.js';
+import {toExportFile} from './transfer.js';
 import {currentDay} from './values.js';
 
 /**
@@ -23,14 +23,9 @@ export async function saveAsFile({accountId, username}) {
  * @param {Session} session
  */
 async function move(account, session) {
-  const {moves, unmatched} = planMove(await store.loadAllEntries(account.accountId), session.trackers ?? []);
-  if (moves.length > 0) {
-    if (!confirm(tr('confirmMove', moves.length, account.username, session.username)))
-      return;
-    await store.moveEntries(moves, session.accountId);
-  }
-  if (unmatched.length > 0)
-    throw new Problem('notMoved', unmatched.length);
+  const entries = await store.loadAllEntries(account.accountId);
+  if (confirm(tr('confirmMove', entries.length, account.username, session.username)))
+    await store.moveEntries(entries, session);
 }
 
 /** @param {OtherAccount} account */

@@ -161,6 +161,13 @@ function coverageOf({session: {overview}, today}) {
   return isRecent && sync.state !== 'failed' ? 'current' : 'outdated';
 }
 
+/**
+ * Returns false if the phone may not read `tracker`, such as the target of a merge.
+ * @param {Session} session
+ * @param {Tracker} tracker
+ */
+const hasOverview = ({overview}, tracker) => Boolean(overview?.trackers.some(({id}) => id === tracker.id));
+
 /** @param {Session} session */
 function isClockWrong({serverTime = Date.now()}) {
   const sinceResponseMs = Date.now() - serverTime;
@@ -195,7 +202,8 @@ function renderStatus(state) {
   byId('eviction').hidden = !isStuck || isStoragePersistent === true;
 
   setText('age', overviewAgeText(state));
-  byId('phone-only').hidden = session.canRead !== false;
+  const lacksTracker = session.overview && session.trackers?.some(tracker => !hasOverview(session, tracker));
+  byId('phone-only').hidden = session.canRead !== false && !lacksTracker;
   byId('revoked').hidden = session.state !== 'revoked';
   byId('wrong-clock').hidden = byId('form-wrong-clock').hidden = !isClockWrong(session);
 }
@@ -210,8 +218,8 @@ function trackerItems(state) {
     const text = tr(trackers ? 'noTrackers' : 'loading');
     return [{data: text, create: () => element('p', {}, text)}];
   }
-  const coverage = coverageOf(state);
   return trackers.flatMap((tracker, index) => {
+    const coverage = hasOverview(state.session, tracker) ? coverageOf(state) : 'phoneOnly';
     const summary = /** @type {Summary} */ (summaries.get(tracker.id));
     const card = trackerCard(tracker, summary, {today, coverage, isListOpen: tracker.id === openListId}, actions);
     const startsGroup = tracker.group && tracker.group !== trackers[index - 1]?.group;

@@ -129,7 +129,13 @@ function todayRow(tracker, reading, summary, actions) {
 // --- Trackers ---
 
 /**
- * Returns the answer to "Did I do it today?" for a medication or a habit. An entry with only a note does not count.
+ * Returns true if an entry of `tracker` is only a part of its day's value. A payment has a meaning of its own.
+ * @param {Tracker} tracker
+ */
+const hasDailySum = ({kind, subject}) => ['amount', 'daily-total'].includes(kind) && !['money', 'car'].includes(subject);
+
+/**
+ * Returns the answer to "Did I do it today?" or "How much today?". An entry with only a note does not count.
  * @param {Tracker} tracker
  * @param {Summary} summary
  * @param {Coverage} coverage
@@ -151,12 +157,13 @@ function dailyAnswer(tracker, {today, hasMoreToday}, coverage) {
     const keys = {current: none, outdated: 'noneKnownToday', phoneOnly: 'noneOnPhoneToday'};
     return {isDone: false, text: tr(keys[coverage])};
   }
+  // "Taken" would be wrong while another dose is due.
   if (tracker.subject === 'medication')
-    return {isDone: true, text: tr('taken')};
+    return {isDone: true, text: tr(done.length === 1 ? 'oneDose' : 'doses', done.length)};
   if (field.input === 'check')
     return {isDone: true, text: tr('done')};
   const numbers = done.map(reading => numberOf(reading, field));
-  if (hasMoreToday || tracker.kind !== 'amount' || numbers.includes(undefined))
+  if (hasMoreToday || !hasDailySum(tracker) || numbers.includes(undefined))
     return {isDone: true, text: tr('recordedToday')};
   const sum = numbers.reduce((/** @type {number} */ total, number) => total + (number ?? 0), 0);
   return {isDone: true, text: tr('totalToday', formatValue(field, {number: sum, unit: field.unit}))};
@@ -170,16 +177,18 @@ function dailyAnswer(tracker, {today, hasMoreToday}, coverage) {
  * @returns {{headline: string, detail: string, isDone: boolean, isEmpty: boolean}}
  */
 function cardTexts(tracker, summary, coverage, today) {
-  const last = summary.isLastKnown ? summary.known[0] : undefined;
+  const {last} = summary;
   const values = formatValues(tracker, last?.values ?? []);
   const time = last ? formatDayAndTime(last.recordedAt, today) : '';
-  if (tracker.subject === 'medication' || tracker.subject === 'habit') {
+  if (tracker.subject === 'medication' || tracker.subject === 'habit' || hasDailySum(tracker)) {
     const {isDone, text} = dailyAnswer(tracker, summary, coverage);
     // The value matters if it is not the usual one, such as half a dose.
     const isUsual = last && numberOf(last, tracker.fields[0]) === 1 && values.length === 1;
-    const detail = last ? joined(tr('lastTime', time), ...isUsual ? [] : values, last.label) : '';
+    const detail = last ? joined(tr(coverage === 'phoneOnly' ? 'lastTimeOnPhone' : 'lastTime', time), ...isUsual ? [] : values, last.label) : '';
     return {headline: text, detail, isDone, isEmpty: !isDone};
   }
+  if (!last && summary.isLastKnown && summary.known.length > 0) // The tracker has only notes.
+    return {headline: formatDayAndTime(summary.known[0].recordedAt, today), detail: tr('note'), isDone: false, isEmpty: false};
   if (!last) {
     const key = !summary.isLastKnown ? 'lastUnknown' : coverage === 'phoneOnly' ? 'noneOnPhone' : 'noEntries';
     return {headline: tr(key), detail: '', isDone: false, isEmpty: true};

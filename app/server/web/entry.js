@@ -167,5 +167,6 @@ export function afterMove(entry, accountId, trackerId) {
   const moved = {...entry, accountId, tracker, content: {...entry.content, tracker: trackerId}};
   if (entry.state === 'superseded')
     return moved;
-  return entry.deletionKey ? {...requeued(moved), state: 'deleting'} : requeued(moved);
+  // The user has confirmed the deletions with the move, so they also apply to an unchanged copy from a computer.
+  return entry.deletionKey ? {...requeued(moved), state: 'deleting', isDeletionLost: false} : requeued(moved);
 }

@@ -6,7 +6,7 @@ import {createEditors, reject} from './editors.js';
 import * as store from './store.js';
 import {findDoubts, numberOf} from './summary.js';
 import {Problem, errorText, tr} from './text.js';
-import {currentTimestamp, formatDayAndTime, formatValues, hourMs, toTimestamp} from './values.js';
+import {currentTimestamp, formatDayAndTime, formatValue, formatValues, hourMs, toTimestamp} from './values.js';
 
 const maxLabelCodePoints = 64;
 const maxNoteCodePoints = 2000;
@@ -22,6 +22,9 @@ const timeInput = byId('time', HTMLInputElement);
 const saveButton = byId('save', HTMLButtonElement);
 
 const fieldInputs = () => [...byId('fields').querySelectorAll('input')];
+
+/** @param {HTMLInputElement} input */
+const hasDefaultText = input => !input.value && /\d/.test(input.placeholder);
 
 /**
  * @param {HTMLInputElement | HTMLTextAreaElement} input
@@ -128,6 +131,8 @@ export class EntryForm {
     this.#clearError();
     dialog.showModal();
     (draft.tracker.subject === 'journal' ? noteInput : fieldInputs()[0])?.focus();
+    if (entry && !stored && draft.tracker.subject !== 'journal')
+      fieldInputs()[0]?.select();
   }
 
   /** Closes the form, and keeps its draft. */
@@ -148,8 +153,7 @@ export class EntryForm {
     if (this.#state === 'closed' || !home)
       return;
     const {tracker, entry} = this.#draft;
-    const summary = this.#summary();
-    const last = !entry && summary?.isLastKnown ? summary.known[0] : undefined;
+    const last = entry ? undefined : this.#summary()?.last;
     const lastValues = formatValues(tracker, last?.values ?? []).join(' · ');
     setText('last-entry', last && lastValues ? tr('lastEntry', lastValues, formatDayAndTime(last.recordedAt, home.today)) : '');
     this.#showLabels().catch(error => setText('entry-error', errorText(error)));
@@ -173,6 +177,9 @@ export class EntryForm {
     this.#editors = createEditors(tracker, tracker.fields.map(field => numberOf({values}, field)));
     byId('title').replaceChildren(trackerIcon(tracker), entry ? tr('editTitle', tracker.name) : tracker.name);
     byId('fields').replaceChildren(...this.#editors.map(({node}) => node));
+    // Typing replaces a default value, but an edit may change a single digit.
+    for (const input of entry ? fieldInputs().filter(hasDefaultText) : [])
+      Object.assign(input, {value: input.placeholder, placeholder: ''});
     const isJournal = tracker.subject === 'journal';
     noteInput.rows = isJournal ? 8 : 2;
     if (isJournal)
@@ -256,11 +263,29 @@ export class EntryForm {
   }
 
   /**
+   * Asks whether an untouched default value belongs to the note in `content`, and removes the value if it does not.
+   * @param {Content} content
+   */
+  #confirmDefault({note}) {
+    const {fields, subject, oneTapValue} = this.#draft.tracker;
+    const inputs = [...this.#editors[0].node.querySelectorAll('input')];
+    if (!note || !oneTapValue || !inputs.every(hasDefaultText))
+      return true;
+    if (confirm(tr(subject === 'medication' ? 'confirmDose' : 'confirmDefault', formatValue(fields[0], oneTapValue))))
+      return true;
+    for (const input of inputs)
+      input.dispatchEvent(new Event('input', {bubbles: true}));
+    return false;
+  }
+
+  /**
    * Asks about anything unusual in `content`. Returns the content to save, or nothing if the user declines.
    * @param {Content} content
    */
   #confirm(content) {
     const {tracker, entry, editedTime} = this.#draft;
+    if (!this.#confirmDefault(content))
+      return undefined;
     const losesValues = entry?.state === 'rejected' && content.values.length < entry.content.values.length;
     if (losesValues && !confirm(tr('confirmFewerValues')))
       return undefined;

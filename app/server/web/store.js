@@ -5,9 +5,13 @@ import {afterDeletion, afterEdit, afterMove, failedStates, isEditable, queuedSta
 import {randomId} from './ids.js';
 import {maxTodayCount, summarize} from './summary.js';
 import {Problem} from './text.js';
+import {trackerIdAfterMove} from './transfer.js';
 import {currentDay, dayMs, hourMs} from './values.js';
 
 /** @typedef {import('./database.js').Stores} Stores */
+
+/** Several, because the newest entries may have only a note. */
+const maxEarlierCount = 10;
 
 const channel = new BroadcastChannel(databaseName);
 
@@ -186,16 +190,16 @@ export function replaceEntry(entry, next) {
 // --- Other accounts ---
 
 /**
- * Moves the entries of `moves` that are still unchanged to the account `accountId`.
- * @param {{entry: Entry, trackerId: string}[]} moves
- * @param {string} accountId
+ * Moves those of `entries` that are still unchanged to the account of `session`.
+ * @param {Entry[]} entries
+ * @param {Session} session
  */
-export function moveEntries(moves, accountId) {
+export function moveEntries(entries, {accountId, trackers = []}) {
   return write(async stores => {
-    for (const {entry, trackerId} of moves) {
+    for (const entry of entries) {
       const current = await entryIn(stores, entry.recordId);
       if (current?.revision === entry.revision)
-        await putEntry(stores, afterMove(current, accountId, trackerId));
+        await putEntry(stores, afterMove(current, accountId, trackerIdAfterMove(entry, trackers)));
     }
   });
 }
@@ -227,7 +231,7 @@ async function otherAccountsIn(stores, session) {
   for (const [accountId, username] of Object.entries(await usernamesIn(stores))) {
     if (accountId === session.accountId)
       continue;
-    const entryCount = await resultOf(stores.records.index('listed').count(startingWith(accountId)));
+    const entryCount = await resultOf(stores.records.index('byState').count(startingWith(accountId)));
     if (entryCount > 0)
       accounts.push({accountId, username, entryCount});
   }
@@ -259,7 +263,7 @@ async function summaryIn(stores, {accountId, overview}, tracker, today) {
   /** @type {Entry[][]} */
   const [ofToday, earlier] = await Promise.all([
     resultOf(byTime.getAll(currentDayKeys, maxTodayCount + 1)),
-    resultOf(byTime.getAll(earlierKeys, 1)),
+    resultOf(byTime.getAll(earlierKeys, maxEarlierCount)),
   ]);
   const own = new Map([...ofToday, ...earlier].map(entry => [entry.recordId, entry]));
 

@@ -50,8 +50,12 @@ export function summarize(tracker, own, overview, {date, startHour}) {
 
   const known = [...readings.values()].filter(({recordedAt}) => dayOf(recordedAt, startHour) <= date).sort(newestFirst);
   const ofToday = known.filter(({recordedAt}) => dayOf(recordedAt, startHour) === date);
+  /** @param {Reading} reading */
+  const canBeLast = ({values}) => tracker.subject === 'journal' || values.length > 0;
+  const last = known.find(canBeLast);
   // The overview has no gaps from its oldest entry on. Another device can have an entry just before that one.
-  const oldestRemote = remoteReadings.sort(newestFirst).at(-1);
+  const oldestRemote = remoteReadings.filter(canBeLast).sort(newestFirst).at(-1);
+  const isLastKnown = !oldestRemote || (last !== undefined && newestFirst(last, oldestRemote) <= 0);
   const isOverviewOfToday = overview?.date === date;
   // The range of a meter allows only for the consumption until the download.
   const ranges = (remote?.ranges ?? []).filter(range =>
@@ -60,7 +64,8 @@ export function summarize(tracker, own, overview, {date, startHour}) {
     today: ofToday.slice(0, maxTodayCount),
     hasMoreToday: ofToday.length > maxTodayCount || (isOverviewOfToday && Boolean(remote?.hasMoreToday)),
     known,
-    isLastKnown: !oldestRemote || (known.length > 0 && newestFirst(known[0], oldestRemote) <= 0),
+    last: isLastKnown ? last : undefined,
+    isLastKnown,
     labels: remote?.labels ?? [],
     ranges: isRemoteOutdated ? [] : ranges,
     own: own.filter(({recordId}) => readings.has(recordId)),

@@ -5,6 +5,7 @@ import {remainingDelayMs, send} from './api.js';
 import * as transitions from './entry.js';
 import * as store from './store.js';
 import {Problem} from './text.js';
+import {trackerIdAfterMove} from './transfer.js';
 import {currentDay, dayMs} from './values.js';
 
 /** @typedef {import('./api.js').Reply} Reply */
@@ -177,8 +178,11 @@ async function downloadTrackers(session) {
   const changes = {state: 'active', trackers, canRead, dayStartHour, serverTime: time};
   if (session.state === 'revoked' || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
     // The cause of a rejection may have ended, such as a tracker that the server had lost.
-    for (const entry of await store.loadEntries(session.accountId, ['rejected']))
-      await store.replaceEntry(entry, transitions.requeued(entry));
+    for (const entry of await store.loadEntries(session.accountId, ['rejected'])) {
+      const isMoved = entry.originAccountId !== entry.accountId;
+      await store.replaceEntry(entry, isMoved
+        ? transitions.afterMove(entry, entry.accountId, trackerIdAfterMove(entry, trackers)) : transitions.requeued(entry));
+    }
     // The ranges are in the units of the previous fields.
     const {overview} = session;
     changes.overview = overview && {...overview, trackers: overview.trackers.map(tracker => ({...tracker, ranges: []}))};

@@ -17,34 +17,17 @@ function keepsMeaningIn(entry, tracker) {
 }
 
 /**
- * Returns the id of the tracker among `trackers` to which `entry` belongs, if there is one.
+ * Returns the id of the tracker for `entry` in an account with `trackers`.
+ *
+ * A computer's transfer keeps the ids, also of merged and archived trackers, which `trackers` lacks. The entry therefore
+ * keeps its id unless a tracker has the same name and meaning. The server rejects an id that it does not know.
  * @param {Entry} entry
  * @param {Tracker[]} trackers
  */
-function targetFor(entry, trackers) {
-  // A computer's transfer keeps the ids. A deletion needs no tracker.
-  if (entry.deletionKey || trackers.some(({id}) => id === entry.tracker.id))
-    return entry.tracker.id;
+export function trackerIdAfterMove(entry, trackers) {
   const namesakes = trackers.filter(({name}) => name === entry.tracker.name);
-  return namesakes.length === 1 && keepsMeaningIn(entry, namesakes[0]) ? namesakes[0].id : undefined;
-}
-
-/**
- * Returns the entries that can move to an account with `trackers`, and those that cannot.
- * @param {Entry[]} entries
- * @param {Tracker[]} trackers
- */
-export function planMove(entries, trackers) {
-  const moves = [];
-  const unmatched = [];
-  for (const entry of entries.filter(({state}) => state !== 'deleted')) {
-    const trackerId = targetFor(entry, trackers);
-    if (trackerId)
-      moves.push({entry, trackerId});
-    else
-      unmatched.push(entry);
-  }
-  return {moves, unmatched};
+  const isListed = trackers.some(({id}) => id === entry.tracker.id);
+  return !isListed && namesakes.length === 1 && keepsMeaningIn(entry, namesakes[0]) ? namesakes[0].id : entry.tracker.id;
 }
 
 /** @param {Field} field */
@@ -78,7 +61,7 @@ function exportedDefinition({id, name, color, kind, subject, fields}) {
  * @param {Entry} entry
  * @param {Tracker} tracker The exported definition.
  */
-function exportedEntry({recordId, content}, tracker) {
+function exportedEntry({recordId, content, editCount}, tracker) {
   const values = content.values.map(({field, number, unit, scale}) => {
     // Like the server, give a rating on a former scale that scale as its unit.
     const isOnFormerScale = scale > 1 && tracker.fields.find(({key}) => key === field)?.scale !== scale;
@@ -93,6 +76,9 @@ function exportedEntry({recordId, content}, tracker) {
     values: values.length > 0 ? Object.fromEntries(values) : undefined,
     label: content.label || undefined,
     note: content.note || undefined,
+    // Otherwise, an import keeps the earlier content that a computer may have.
+    change: editCount > 0 ? 'changed' : undefined,
+    skipIfDeleted: true,
   };
 }
 
@@ -101,7 +87,7 @@ function exportedEntry({recordId, content}, tracker) {
  * @param {Entry[]} entries
  */
 export function toExportFile(entries) {
-  const kept = entries.filter(entry => !entry.deletionKey).sort((a, b) => b.position - a.position);
+  const kept = entries.filter(entry => !entry.deletionKey && entry.error !== 'editOfDeleted').sort((a, b) => b.position - a.position);
   /** @type {Map<string, Tracker>} The newest definition, with the fields that only older ones have. */
   const trackers = new Map();
   const exported = kept.map(entry => {

@@ -151,6 +151,8 @@ interface Summary {
   hasMoreToday: boolean;
   /** The entries of today and at least one earlier entry, if any is known. Newest first. */
   known: Reading[];
+  /** The newest entry with a value. In a journal, any entry counts. */
+  last?: Reading;
   /** False if the newest entry was deleted on this phone, and the server has not yet named the previous one. */
   isLastKnown: boolean;
   labels: string[];

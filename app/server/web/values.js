@@ -65,13 +65,17 @@ export function parseThousandths(input, unit) {
   if (thousands && unsigned.includes(otherSeparator) && groupSeparator !== ',')
     throw new Problem('ambiguousNumber', text, sign + thousands + units, sign + thousands + decimalSeparator + units);
 
-  const hasFractions = currencyFormat(unit)?.resolvedOptions().maximumFractionDigits !== 0;
+  const maxDecimals = currencyFormat(unit)?.resolvedOptions().maximumFractionDigits ?? 3;
+  if (thousands && unsigned.includes(decimalSeparator) && maxDecimals < 3)
+    throw new Problem('ambiguousAmount', text, sign + thousands + units);
+
+  const hasFractions = maxDecimals > 0;
   const usesOtherSeparator = hasFractions && unsigned.includes(otherSeparator) && /^(0[.,]\d{3}|\d*[.,]\d{0,2})$/.test(unsigned);
   const [whole, fraction = '', ...rest] = unsigned.split(usesOtherSeparator ? otherSeparator : decimalSeparator);
   const digits = withoutGroups(whole, groupSeparator) ?? whole;
   const isValid = rest.length === 0 && /^\d{0,12}$/.test(digits) && /^\d{0,3}0*$/.test(fraction) && digits + fraction !== '';
   if (!isValid)
-    throw new Problem('invalidNumber', formatForInput(1234.5));
+    throw new Problem('invalidNumber', formatForInput(hasFractions ? 1234.5 : 1234));
   return Number(sign + digits + fraction.slice(0, 3).padEnd(3, '0'));
 }
 

@@ -13,6 +13,8 @@ struct ImportedEntry
     std::optional<qint64> baseVersion = {};
     bool isIdDerived = false; ///< the row has no id, so `id` is derived from its content
     qint64 line = 0;
+    /// The file is from a phone, which does not learn about the deletions of other devices.
+    bool skipIfDeleted = false;
 };
 
 } // namespace daybook

@@ -247,6 +247,13 @@ private Q_SLOTS:
         QCOMPARE(overview("weight", today.addDays(-3)).status, 422);
     }
 
+    void mergeDoesNotExtendReadAccess()
+    {
+        const QDate today = serverDate(*m_fixture);
+        store("weight", at(today, 7), u"mass"_s, "71", u"kg"_s);
+        QCOMPARE(overview("scale", today).body, "{\"trackers\":[]}");
+    }
+
     void overviewFollowsDayStartAndDeletion()
     {
         const QDate today = serverDate(*m_fixture);

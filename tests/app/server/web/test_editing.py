@@ -3,6 +3,8 @@
 import json
 import threading
 
+from selenium.webdriver import Keys
+
 from fixture import numbers_of, wait_for
 from phonetestcase import PhoneTestCase
 
@@ -25,6 +27,13 @@ class EditingTest(PhoneTestCase):
         self.go_online()
         self.phone.expect_idle()
         self.expect_synced()
+
+    def test_edit_changes_single_digit(self):
+        self.record_synced(71.5)
+        self.phone.tap('#entries .edit')
+        self.phone.press(Keys.END + Keys.BACKSPACE + '8')
+        self.phone.save()
+        self.expect_synced(71.8)
 
     def test_edit_keeps_other_content_and_can_be_undone(self):
         self.phone.type('Weight', '71\tgym\tafter a run')

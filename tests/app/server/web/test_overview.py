@@ -35,7 +35,7 @@ class OverviewTest(PhoneTestCase):
         self.phone.expect_text(card('Pill'), 'Today: 1')
         self.phone.expect_headline('Pill', 'Not taken today')
         self.tap_add('Pill')
-        self.phone.expect_headline('Pill', 'Taken today')
+        self.phone.expect_headline('Pill', '1 dose today')
         wait_for(self.computer.values, [0, 1, 1])
         self.phone.expect_idle()
         self.computer('delete', self.computer.entries()[1]['clientEntryId'])
@@ -43,17 +43,53 @@ class OverviewTest(PhoneTestCase):
         self.phone.expect_headline('Pill', 'Not taken today')
         self.computer('add', '--tracker', 'Pill')
         self.sync_both()
-        self.phone.expect_headline('Pill', 'Taken today')
+        self.phone.expect_headline('Pill', '1 dose today')
+
+    def test_counts_doses_and_sums_parts_of_day(self):
+        self.add_trackers(Pill='--template medication', Sleep='--template sleep')
+        for tracker, value in [('Pill', 1), ('Pill', 2), ('Sleep', '7:00'), ('Sleep', '0:30')]:
+            self.computer('add', str(value), '--tracker', tracker, '--confirm')
+        self.sync_both()
+        self.phone.expect_headline('Pill', '2 doses today')
+        self.phone.expect_headline('Sleep', '7 h 30 min today')
+
+    def test_note_is_neither_dose_nor_last_reading(self):
+        self.add_trackers(Pill='--template medication', Power='--template electricity')
+        self.add_on_computer('Pill', 1, day_at(-2, '08:00'))
+        self.add_on_computer('Power', 305, day_at(-2, '08:00'))
+        self.computer('add', '--tracker', 'Power', '--note', 'inspected', '--at', day_at(-1, '08:00').isoformat())
+        self.sync_both()
+        self.phone.expect_text(card('Power'), '305')
+        self.phone.type('Pill', '\t\tran out')
+        self.phone.tap('#save')
+        self.assertIn('dose of 1', self.phone.answer(accept=False))
+        self.phone.save()
+        self.phone.expect_badges('synced')
+        self.phone.expect_headline('Pill', 'Not taken today')
+        self.phone.expect_text(card('Pill'), 'Last: 2 days ago')
+        self.assertEqual(self.computer.values(), [1, 305])
+        self.phone.type('Pill', '\t\twith food')
+        self.phone.save_anyway()
+        self.phone.expect_headline('Pill', '1 dose today')
+
+    def test_merge_into_other_tracker_claims_no_missed_pill(self):
+        self.add_trackers(Pill='--template medication', Secret='--template medication')
+        self.computer('add', '--tracker', 'Secret')
+        self.phone.pair(self.computer.link('--read', '--tracker', 'Pill'))
+        self.computer('tracker', 'merge', 'Pill', 'Secret')
+        self.sync_both()
+        self.phone.expect_headline('Secret', 'None on this phone today')
+        wait_for(lambda: self.phone.shows('#phone-only'))
 
     def test_shows_age_offline_and_claims_no_missed_pill(self):
         self.add_trackers(Pill='--template medication')
         self.add_on_computer('Pill', 1, day_at(0, '00:00'))
         self.sync_both()
-        self.phone.expect_headline('Pill', 'Taken today')
+        self.phone.expect_headline('Pill', '1 dose today')
         self.phone.expect_texts('#age', [''])
         self.go_offline()
         self.phone.open()
-        self.phone.expect_headline('Pill', 'Taken today')
+        self.phone.expect_headline('Pill', '1 dose today')
         self.phone.set_clock(datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=26, minutes=5))
         self.phone.expect_text('#age', '26 hours ago')
         self.phone.expect_headline('Pill', 'None known today')
@@ -218,8 +254,8 @@ class OverviewTest(PhoneTestCase):
                           Mood='--template mood', Power='--template electricity', Money='--template money',
                           Outside='--field Temperature:°C', Drops='--kind amount --field AM::check --field PM::check')
         for tracker, subject in [('Pressure', 'blood-pressure'), ('Pill', 'medication'), ('Power', 'electricity')]:
-            shape = self.phone.find(f'{card(tracker)}//*[@class="icon"]').get_attribute('style')
-            self.assertIn(f'subject-{subject}.svg', shape)
+            icon = f'{card(tracker)}//*[@class="icon"]'
+            wait_for(lambda: f'subject-{subject}.svg' in self.phone.find(icon).get_attribute('style'))
             self.assertEqual(self.phone.evaluate(f'(await fetch("subject-{subject}.svg")).headers.get("Content-Type")'), 'image/svg+xml')
         for tracker, count in [('Weight', 0), ('Pressure', 0), ('Pill', 0), ('Power', 0), ('Money', 1), ('Outside', 1)]:
             self.phone.type(tracker)

@@ -490,9 +490,9 @@ class RecordingTest(PhoneTestCase):
         self.phone.set_language('ko-KR')
         self.phone.open()
         self.add_trackers(Cash='--kind amount --field Amount:KRW')
-        for text in ['12,0000', '12,00']:
+        for text, advice in [('12,0000', '1234 형식으로'), ('12,00', '1234 형식으로'), ('12.000', '12000')]:
             self.phone.type('Cash', text + '\n')
-            self.phone.expect_text('#entry-error', '형식으로 입력하세요')
+            self.phone.expect_text('#entry-error', advice)
             self.phone.tap('#cancel')
         self.phone.record('12,000', tracker='Cash')
         self.expect_synced(12_000)

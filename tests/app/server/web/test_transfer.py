@@ -2,7 +2,7 @@
 
 import json
 
-from fixture import Computer, wait_for
+from fixture import Computer, numbers_of, wait_for
 from phonetestcase import PhoneTestCase
 
 
@@ -21,6 +21,18 @@ class TransferTest(PhoneTestCase):
     def move(self, accept):
         self.phone.tap('.move')
         return self.phone.answer(accept)
+
+    def save_file(self, button='.saveFile'):
+        # WebDriver has no access to downloads, so catch the file on its way there.
+        self.phone.evaluate('''{
+            URL.createObjectURL = blob => (window.savedFile = blob, "#");
+            HTMLAnchorElement.prototype.click = function () { window.savedName = this.download; };
+        }''')
+        self.phone.tap(button)
+        wait_for(lambda: self.phone.evaluate('window.savedName?.endsWith(".json")'))
+        path = self.folder / 'phone.json'
+        path.write_text(self.phone.evaluate('savedFile.text()'))
+        return path
 
     def test_moves_entries_after_confirmation_without_duplicates(self):
         self.lose_database()
@@ -44,28 +56,38 @@ class TransferTest(PhoneTestCase):
         self.computer = Computer(self.folder / 'new', self.server, 'ann')
         self.computer('tracker', 'add', 'Weight', '--field', 'Weight:lb:1')
         self.phone.pair(self.computer.link())
-        self.phone.tap('.move')
-        self.phone.expect_text('#error', 'not moved: 3')
+        self.move(accept=True)
+        self.phone.expect_badges('rejected ' * 3)
+        self.assertEqual(self.computer.values(), [])
         self.computer('tracker', 'edit', 'Weight', '--field', 'Weight:kg:1')
+        self.sync_both()
+        self.expect_synced(71, 72, 73)
+
+    def test_move_repeats_deletions_and_follows_merges(self):
+        self.add_trackers(Mass='--field Weight:kg:1')
+        self.phone.record(70, tracker='Mass')
+        self.phone.record(68, 69)
+        self.expect_synced(68, 69, 70)
+        self.phone.delete(68)
+        self.phone.expect_idle()
+        self.computer('tracker', 'merge', 'Mass', 'Weight')
+        self.server.stop()
+        self.server.erase_database()
+        self.server.start()
+        self.computer('sign-up', *self.computer.account)
+        self.computer('adopt', '--yes')
+        self.assertEqual(self.computer.values(), [68, 69, 70])
         self.phone.pair(self.computer.link())
         self.move(accept=True)
-        self.expect_synced(71, 72, 73)
+        self.expect_synced(69, 70)
+        self.assertEqual({entry['tracker'] for entry in self.computer.entries()}, {'Weight'})
 
     def test_saves_entries_as_file_that_imports_without_duplicates(self):
         self.lose_database()
         self.computer('sign-up', *self.computer.account)
         self.computer('adopt', '--yes')
         self.phone.pair(self.computer.link())
-        # WebDriver has no access to downloads, so catch the file on its way there.
-        self.phone.evaluate('''{
-            URL.createObjectURL = blob => (window.savedFile = blob, "#");
-            HTMLAnchorElement.prototype.click = function () { window.savedName = this.download; };
-        }''')
-        self.phone.tap('.saveFile')
-        wait_for(lambda: self.phone.evaluate('window.savedName?.endsWith(".json")'))
-        path = self.folder / 'phone.json'
-        path.write_text(self.phone.evaluate('savedFile.text()'))
-        self.computer('import', path)
+        self.computer('import', self.save_file())
         self.assertEqual(self.computer.values(), [71, 72, 73])
         entry = self.computer.entries()[1]
         self.assertEqual([entry['tracker'], entry['values'], entry['label'], entry['note']],
@@ -74,6 +96,26 @@ class TransferTest(PhoneTestCase):
         self.phone.answer(accept=True)
         self.phone.expect_texts('summary', [])
         self.assertNotIn('after a run', self.phone.stored_text())
+
+    def test_file_applies_corrections_and_revives_no_entry(self):
+        self.phone.record(68, 69, 71, 72)
+        self.expect_synced(68, 69, 71, 72)
+        self.phone.edit(72, 73)
+        self.expect_synced(68, 69, 71, 73)
+        sent_deletion, unsent_deletion = map(self.computer.id_of, [68, 69])
+        self.computer('delete', sent_deletion)
+        self.computer('sync')
+        self.server.stop()
+        self.computer('delete', unsent_deletion)
+        self.phone.edit(71, 70)
+        self.phone.record(74)
+        self.phone.edit(74, 75)
+        path = self.save_file('#save-file')
+        for changed_count in [1, 0]:
+            self.assertEqual(self.computer('import', path)['changed'], changed_count)
+            entries = self.computer('list')['entries']
+            self.assertCountEqual([numbers_of(entry)['weight'] for entry in entries], [70, 73, 75])
+        self.server.start()
 
     def test_sends_queue_of_version_2(self):
         self.phone.expect_idle()
