@@ -87,6 +87,7 @@ function(daybook_add_test group name)
   get_target_property(labels test_${group} LABELS)
   list(APPEND labels ${group})
   list(APPEND arg_ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/config)
+  list(APPEND arg_ENVIRONMENT GIO_USE_NETWORK_MONITOR=base) # The default monitor reports a reconnection at start.
   if(WIN32)
     list(APPEND arg_ENVIRONMENT TZ=Europe/Berlin) # Sets the system time zone of Wine; see timezone.h.
   endif()
