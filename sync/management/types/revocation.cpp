@@ -34,14 +34,14 @@ RevocationRules revocationRules(CredentialEvent event)
     switch (event) {
     //                              Device  Phone Read-only Add-only   Pairing Reset Invitation
     case SignOut:           return {own,    none, none,     none,      own,    none, none};
-    case RemoteSignOut:     return {own,    own,  own,      askOwn,    own,    none, none};
+    case RemoteSignOut:
     case RefreshTokenReuse: return {own,    own,  own,      askOwn,    own,    none, none};
     case PasswordChange:    return {others, all,  others,   askOthers, others, all,  none};
     case PasswordReset:     return {all,    all,  all,      askAll,    all,    all,  none};
     case NewResetLink:      return {none,   none, none,     none,      none,   all,  none};
-    case AccountRevocation: return {all,    all,  all,      all,       all,    all,  none};
+    case AccountRevocation:
     case AccountRemoval:    return {all,    all,  all,      all,       all,    all,  none};
-    case ServerRevocation:  return {all,    all,  all,      all,       all,    all,  all};
+    case ServerRevocation:
     case Restore:           return {all,    all,  all,      all,       all,    all,  all};
     }
     // clang-format on
