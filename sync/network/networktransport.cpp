@@ -3,6 +3,8 @@
 #include "sync/network/httpjob.h"
 #include "sync/network/proxy.h"
 
+#include <QCryptographicHash>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -47,6 +49,10 @@ NetworkTransport::NetworkTransport(TrustedCertificates trusted, RequestHook hook
     : m_trusted(std::move(trusted)),
       m_hook(std::move(hook))
 {
+    // If Qt hashes with OpenSSL 3, the last QCryptographicHash unloads OpenSSL's default provider. That
+    // crashes a thread that is reading certificates, so one instance must stay alive.
+    static const QCryptographicHash providerReference(QCryptographicHash::Sha256);
+
     m_deliveryTimer.setSingleShot(true);
     m_deliveryTimer.callOnTimeout([this] { deliverNext(); });
 }

@@ -31,7 +31,8 @@ private:
     void deliverNext();
 
     TrustedCertificates m_trusted;
-    QSslCertificate m_authority; ///< of the previous request
+    /// Of the previous HTTPS request. Even a null certificate would initialize TLS, which is slow.
+    std::optional<QSslCertificate> m_authority;
     RequestHook m_hook;
     QNetworkAccessManager m_network;
     std::deque<QPointer<HttpJob>> m_finishedJobs;
