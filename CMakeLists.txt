@@ -11,7 +11,7 @@ else()
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
   set(is_embedded ON)
 endif()
-project(daybook VERSION 2.0.0 LANGUAGES CXX)
+project(daybook VERSION 3.0.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -12,6 +12,7 @@ add_library(daybook_profile STATIC
   profile/conversion.cpp profile/conversion.h
   profile/journaldrafts.cpp profile/journaldrafts.h
   profile/profilepaths.cpp profile/profilepaths.h
+  profile/remindermarks.cpp profile/remindermarks.h
   profile/restore.cpp profile/restore.h
   profile/sampledata.cpp profile/sampledata.h
   profile/singleinstance.cpp profile/singleinstance.h

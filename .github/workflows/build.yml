@@ -1,4 +1,4 @@
-# Checks each change, and drafts a release for a version tag such as v2.0.0.
+# Checks each change, and drafts a release for a version tag such as v3.0.0.
 # This workflow passes actionlint, but has not run on GitHub.
 name: Build
 

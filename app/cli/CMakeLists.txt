@@ -7,24 +7,37 @@ add_library(daybook-cli_objects OBJECT
   backupcommands.cpp
   commandline.cpp commandline.h
   commands.cpp commands.h
+  completioncommand.cpp
   console.cpp console.h
   convertcommand.cpp
+  dateargument.cpp dateargument.h
   diagnosticcommands.cpp
   entrycommands.cpp
+  entrytext.cpp entrytext.h
   filecommands.cpp
   formatting.cpp formatting.h
   importcommand.cpp
+  listcommand.cpp
   main.cpp
   queuecommands.cpp
   recurringcommands.cpp
   settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
   statscommand.cpp
+  suggestion.cpp suggestion.h
   synccommands.cpp
+  table.cpp table.h
+  todaycommand.cpp
   trackercommands.cpp
   unitcommand.cpp)
 # CLI11 is slow to compile. Do not compile it again when a command changes.
 set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+qt_add_lrelease(daybook-cli_objects TS_FILES ${PROJECT_SOURCE_DIR}/resources/translations/daybook_en.ts
+  QM_FILES_OUTPUT_VARIABLE plurals)
+set_source_files_properties(${plurals} PROPERTIES QT_RESOURCE_ALIAS translations/daybook_en.qm)
+qt_add_resources(daybook-cli_objects commandline PREFIX /daybook FILES completion.bash completion.zsh ${plurals})
+
 target_link_libraries(daybook-cli_objects PUBLIC daybook_profile PRIVATE CLI11::CLI11)
 daybook_use_pch(core daybook-cli_objects)
 

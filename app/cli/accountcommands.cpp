@@ -117,7 +117,7 @@ Result<ExitCode> runPassword(const CommandContext &context)
 void addPasswordCommand(Command parent)
 {
     parent
-        .addCommand("password", "Change the password", {"< passwords.txt"},
+        .addCommand("change-password", "Change the password", {"< passwords.txt"},
                     "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
                     "current and the new password from standard input, one per line. All other\n"
                     "devices and all phones are signed out, and read-only API tokens from other\n"
@@ -236,7 +236,7 @@ void addPhoneCommand(Command parent)
         "Without --tracker, it can use all trackers, including future ones.");
     PhoneArguments &arguments = command.setHandler(runAddPhone);
     command.addOption("--name", "NAME", "The name in the device list", arguments.name, parseNonEmpty);
-    command.addListOption("--tracker", "NAME", "A tracker that the phone can use", arguments.trackers,
+    command.addListOption("--tracker", "TRACKER", "A tracker that the phone can use", arguments.trackers,
                           parseNonEmpty);
     command.addFlag("--read", "Show the last and today's entries on the phone", arguments.canRead);
 }

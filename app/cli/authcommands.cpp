@@ -6,6 +6,7 @@
 #include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/conversion.h"
+#include "app/profile/journaldrafts.h"
 #include "models/export/exporter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/trackerrecord.h"
@@ -384,6 +385,10 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
 {
     const bool isForced = arguments.forceRemoval;
     if (!isForced) {
+        if (!JournalDrafts(context.paths, account.id).isEmpty())
+            return Error{
+                ErrorKind::Rejected,
+                u"Nothing was removed, because the draft of a journal entry is not synced. Save it in the window, or add --force to lose it."_s};
         if (const auto code = checkServerHasAllData(context, arguments, account); code != ExitCode::Success)
             return code;
     }

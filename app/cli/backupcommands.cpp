@@ -44,7 +44,7 @@ Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
     const QString previousError = QString::fromUtf8(log.readAll()).trimmed();
     QProcess process;
     process.setProgram(QCoreApplication::applicationFilePath());
-    process.setArguments({u"snapshots"_s, u"--update"_s, u"--data"_s, paths.path()});
+    process.setArguments({u"snapshot"_s, u"update"_s, u"--data"_s, paths.path()});
     // An inherited pipe would make the calling script wait for the snapshot.
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(QProcess::nullDevice());
@@ -217,19 +217,9 @@ Result<void> purgeAndUpdateSnapshot(const CommandContext &context)
     return createDailySnapshot(context.paths.database(), context.clock.now());
 }
 
-struct SnapshotsArguments
-{
-    bool updateSnapshots = false;
-    bool restoreLost = false;
-};
-
-Result<ExitCode> runSnapshots(const CommandContext &context, const SnapshotsArguments &arguments)
+Result<ExitCode> runSnapshotList(const CommandContext &context)
 {
     const QString path = context.paths.databasePath();
-    if (arguments.updateSnapshots)
-        TRY(purgeAndUpdateSnapshot(context));
-    if (arguments.restoreLost)
-        return restoreLostFromSnapshots(context);
     QJsonArray snapshots;
     QString text;
     for (const Snapshot &snapshot : listSnapshots(path)) {
@@ -245,13 +235,21 @@ Result<ExitCode> runSnapshots(const CommandContext &context, const SnapshotsArgu
     return ExitCode::Success;
 }
 
-void addSnapshotsCommand(Command parent)
+Result<ExitCode> runSnapshotUpdate(const CommandContext &context)
 {
-    const Command command = parent.addCommand("snapshots", "List the automatic snapshots", {"--json"});
-    SnapshotsArguments &arguments = command.setHandler(runSnapshots);
-    command.addFlag("--update", "First purge old data and write today's snapshot", arguments.updateSnapshots);
-    command.addFlag("--restore-lost", "Restore the records that rescue could not recover",
-                    arguments.restoreLost);
+    TRY(purgeAndUpdateSnapshot(context));
+    return runSnapshotList(context);
+}
+
+void addSnapshotCommands(Command parent)
+{
+    const Command snapshot =
+        parent.addCommand("snapshot", "List, write and use the automatic snapshots", {"list"});
+    snapshot.addCommand("list", "List the snapshots", {"--json"}).setHandler(runSnapshotList);
+    snapshot.addCommand("update", "Purge old data and write today's snapshot", {""})
+        .setHandler(runSnapshotUpdate);
+    snapshot.addCommand("restore-lost", "Restore the records that rescue could not recover", {""})
+        .setHandler(restoreLostFromSnapshots);
 }
 
 } // namespace
@@ -272,7 +270,7 @@ void addBackupCommands(Command parent)
 {
     addBackupCommand(parent);
     addRestoreCommand(parent);
-    addSnapshotsCommand(parent);
+    addSnapshotCommands(parent);
 }
 
 } // namespace daybook

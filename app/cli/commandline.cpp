@@ -1,8 +1,10 @@
 #include "app/cli/commandline.h"
 
+#include "app/cli/suggestion.h"
 #include "app/platform/compacthelpformatter.h"
 #include "app/platform/manualpage.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <CLI/CLI.hpp>
@@ -11,10 +13,32 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+/// The declared commands, and the result of parsing a command line with them.
+struct Grammar
+{
+    explicit Grammar(void (*addCommands)(Command program));
+
+    CLI::App program{"Records measurements, expenses and habits, also offline, and syncs them.",
+                     "daybook-cli"};
+    Invocation invocation;
+    QHash<const CLI::App *, QString> firstExamples;
+    QHash<const CLI::Option *, QStringList> offeredWords;
+};
+
 namespace {
 
+constexpr const char *mainExamples = R"(Examples:
+  daybook-cli tracker add Weight --template weight   # creates a tracker
+  daybook-cli add Weight 72.4                        # records an entry
+  daybook-cli add Weight 72.9 --at yesterday
+  daybook-cli list Weight
+  daybook-cli stats Weight --period "this month"
+  daybook-cli today                                  # shows what is due
+)";
+
 constexpr const char *mainFooter =
-    R"(Run 'daybook-cli COMMAND --help' for the options and examples of a command.
+    R"(
+Run 'daybook-cli help COMMAND' for the options and examples of a command.
 
 Exit status:
   0  Success
@@ -27,18 +51,50 @@ Exit status:
 
 Error invalidArgument(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
-/// Returns \p problem with a reference to the help of the command that \p commandWords name.
-Error usageError(const QStringList &commandWords, const QString &problem)
+/// Returns the words that follow the program name to select \p command, each followed by a space.
+QString commandPath(const CLI::App &command)
 {
-    const QString command = commandWords.isEmpty() ? QString() : commandWords.join(u' ') + u' ';
-    return invalidArgument(u"%1. Run 'daybook-cli %2--help' for usage."_s.arg(problem, command));
+    const CLI::App *parent = command.get_parent();
+    return parent ? commandPath(*parent) + QString::fromStdString(command.get_name()) + u' ' : QString();
 }
 
-void addCommonOptions(CLI::App *command, Invocation *invocation)
+/// Appends the \p question, or else an example, and a reference to the help of \p command to \p problem.
+Error usageError(const Grammar &grammar, const CLI::App &command, QString problem,
+                 const QString &question = {})
 {
-    Command(command, invocation)
-        .addOption("--data", "DIR", "Use this data folder", invocation->dataFolder, parseNonEmpty);
+    if (!problem.endsWith(u'?'))
+        problem += u'.';
+    problem += question;
+    if (!problem.endsWith(u'?') && grammar.firstExamples.contains(&command))
+        problem += u" An example is '%1'."_s.arg(grammar.firstExamples.value(&command));
+    return invalidArgument(u"%1 Run 'daybook-cli %2--help' for usage."_s.arg(problem, commandPath(command)));
+}
+
+void addCommonOptions(CLI::App *command, Grammar *grammar)
+{
+    Command(command, grammar)
+        .addOption("--data", "DIR", "Use this data folder", grammar->invocation.dataFolder, parseNonEmpty);
     command->add_flag("--json")->description("Print results and errors as JSON");
+}
+
+/// Returns the descriptions of the subcommands of \p parent by their names.
+QMap<QString, QString> commandDescriptions(const CLI::App &parent)
+{
+    QMap<QString, QString> descriptions;
+    for (const CLI::App *command : parent.get_subcommands({}))
+        descriptions[QString::fromStdString(command->get_name())] =
+            QString::fromStdString(command->get_description());
+    return descriptions;
+}
+
+/// Returns the descriptions of the named options of \p command by their long names.
+QMap<QString, QString> optionDescriptions(const CLI::App &command)
+{
+    QMap<QString, QString> descriptions;
+    for (const CLI::Option *option : command.get_options(&CLI::Option::nonpositional))
+        descriptions[QString::fromStdString(option->get_name())] =
+            QString::fromStdString(option->get_description()).simplified();
+    return descriptions;
 }
 
 /// The words of a command line, grouped by their role.
@@ -49,6 +105,7 @@ struct Tokens
     QStringList commandWords; ///< the command and its subcommand
     QStringList operands;     ///< the positional arguments
     bool isValueMissing = false;
+    bool isHelpCommand = false; ///< the command words follow `help`
 };
 
 /// Returns the commands of the second level, such as `tracker add`.
@@ -78,6 +135,7 @@ Tokens tokenize(const CLI::App &program, const QStringList &words)
         }
     }
 
+    static const QRegularExpression helpOption(u"^(-h|--help)$"_s);
     Tokens tokens;
     for (qsizetype i = 0; i < words.size(); ++i) {
         const QString &word = words[i];
@@ -101,38 +159,84 @@ Tokens tokenize(const CLI::App &program, const QStringList &words)
         else
             tokens.isValueMissing = true;
     }
+    tokens.isHelpCommand =
+        tokens.operands.value(0) == "help"_L1 && tokens.optionNames.filter(helpOption).isEmpty();
+    if (tokens.isHelpCommand)
+        tokens.operands.removeFirst();
     const int commandLength = parentNames.contains(tokens.operands.value(0)) ? 2 : 1;
     tokens.commandWords = tokens.operands.mid(0, commandLength);
     tokens.operands = tokens.operands.mid(commandLength);
     return tokens;
 }
 
-/// Reports an unknown command or option by name. CLI11 would list it among other unexpected words.
-Result<void> checkTokens(const CLI::App &program, const Tokens &tokens)
+/// Returns the command that \p words select. The error for an unknown word suggests a similar command.
+Result<const CLI::App *> findCommand(const CLI::App &program, const QStringList &words)
 {
     const CLI::App *command = &program;
-    for (const QString &word : tokens.commandWords) {
+    for (const QString &word : words) {
         const std::string name = word.toStdString();
         const auto matches =
             command->get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
         if (matches.empty()) {
-            const QString parent = command == &program ? QString() : tokens.commandWords.first() + u' ';
-            return invalidArgument(
-                u"Unknown command '%1'. Run 'daybook-cli %2--help' for a list."_s.arg(word, parent));
+            QString question = suggestion(word, commandDescriptions(*command).keys());
+            if (question.isEmpty()) { // The word can belong to another noun.
+                QStringList paths;
+                for (const CLI::App *subcommand : subcommands(program))
+                    paths += commandPath(*subcommand).trimmed();
+                question = suggestion(word, paths);
+            }
+            return invalidArgument(u"Unknown command '%1'.%2 Run 'daybook-cli %3--help' for a list."_s.arg(
+                word, question, commandPath(*command)));
         }
         command = matches.front();
     }
+    return command;
+}
+
+/// Reports an unknown option by name. CLI11 would list it among other unexpected words.
+Result<void> checkOptions(const Grammar &grammar, const CLI::App &command, const Tokens &tokens)
+{
     for (const QString &option : tokens.optionNames) {
         const std::string name = option.toStdString();
-        if (command->get_option_no_throw(name) == nullptr && program.get_option_no_throw(name) == nullptr)
-            return usageError(tokens.commandWords, u"Unknown option %1"_s.arg(option));
+        if (command.get_option_no_throw(name) || grammar.program.get_option_no_throw(name))
+            continue;
+        return usageError(grammar, command, u"Unknown option %1"_s.arg(option),
+                          suggestion(option, optionDescriptions(command).keys()));
     }
     if (tokens.isValueMissing)
-        return usageError(tokens.commandWords, u"%1 requires a value"_s.arg(tokens.optionNames.last()));
+        return usageError(grammar, command, u"%1 requires a value"_s.arg(tokens.optionNames.last()));
     return {};
 }
 
+/// Returns the positional argument of \p command that takes the operand at \p index, or null.
+const CLI::Option *positionalAt(const CLI::App &command, qsizetype index)
+{
+    const auto positionals = command.get_options(&CLI::Option::get_positional);
+    return std::cmp_less(index, positionals.size()) ? positionals[size_t(index)] : nullptr;
+}
+
 } // namespace
+
+Grammar::Grammar(void (*addCommands)(Command program))
+{
+    program.option_defaults()->group("Options");
+    program.set_help_flag("-h,--help", "Print this help and exit");
+    program.formatter(std::make_shared<CompactHelpFormatter>());
+    program.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
+    addCommands({&program, this});
+    // tokenize() removes this command, so it needs no handler.
+    Command(&program, this)
+        .addCommand("help", "Print the options and examples of a command", {"add", "tracker edit"});
+    program.get_subcommand("help")->require_subcommand(0)->add_option("COMMAND")->description(
+        "The default lists all commands");
+
+    // These settings come last, so that the commands do not inherit them.
+    program.set_help_all_flag("--help-all", "Print the options of all commands and exit");
+    program.set_version_flag("--version", "daybook-cli " DAYBOOK_VERSION, "Print the version and exit");
+    addCommonOptions(&program, this);
+    program.require_subcommand(1);
+    program.footer(std::string(mainExamples) + mainFooter);
+}
 
 Error expectedError(const QString &expectation, const QString &text)
 {
@@ -155,13 +259,19 @@ Result<int> parsePositive(const QString &text)
     return expectedError(u"a positive integer"_s, text);
 }
 
-Option Option::required(bool isRequired) const { return Option(m_option->required(isRequired)); }
+Option Option::required(bool isRequired) const { return {m_option->required(isRequired), m_grammar}; }
 
-Option Option::inOrder() const { return Option(m_option->trigger_on_parse()); }
+Option Option::inOrder() const { return {m_option->trigger_on_parse(), m_grammar}; }
 
-Option Option::needs(Option other) const { return Option(m_option->needs(other.m_option)); }
+Option Option::needs(Option other) const { return {m_option->needs(other.m_option), m_grammar}; }
 
-Option Option::excludes(Option other) const { return Option(m_option->excludes(other.m_option)); }
+Option Option::excludes(Option other) const { return {m_option->excludes(other.m_option), m_grammar}; }
+
+Option Option::offers(const QStringList &words) const
+{
+    m_grammar->offeredWords.insert(m_option, words);
+    return *this;
+}
 
 void Command::beginSection(const char *title) const
 {
@@ -171,19 +281,21 @@ void Command::beginSection(const char *title) const
 Command Command::addCommand(const char *name, const char *description,
                             std::initializer_list<const char *> examples, const std::string &details) const
 {
-    const std::string fullName = m_app->get_parent() ? m_app->get_name() + ' ' + name : name;
-    std::string footer = details.empty() ? "Examples:" : details + "\n\nExamples:";
+    CLI::App *command = m_app->add_subcommand(name, description)->require_subcommand(1);
+    QStringList lines;
     for (const char *example : examples)
-        footer += "\n  daybook-cli " + fullName + ' ' + example;
-    CLI::App *command = m_app->add_subcommand(name, description)->footer(footer)->require_subcommand(1);
-    addCommonOptions(command, m_invocation);
-    return {command, m_invocation};
+        lines += (u"daybook-cli "_s + commandPath(*command) + QString::fromUtf8(example)).trimmed();
+    m_grammar->firstExamples.insert(command, lines.first());
+    command->footer((details.empty() ? "" : details + "\n\n") + "Examples:\n  " +
+                    lines.join("\n  "_L1).toStdString());
+    addCommonOptions(command, m_grammar);
+    return {command, m_grammar};
 }
 
 void Command::setHandler(const std::function<Result<ExitCode>(const CommandContext &)> &handler,
                          CommandKind kind) const
 {
-    m_app->require_subcommand(0)->callback([invocation = m_invocation, handler, kind] {
+    m_app->require_subcommand(0)->callback([invocation = &m_grammar->invocation, handler, kind] {
         invocation->run = handler;
         invocation->kind = kind;
     });
@@ -199,32 +311,29 @@ Option Command::addHandledOption(const std::string &name, const char *valueName,
         }
         return true;
     };
-    return Option(m_app->add_option(name, callback, help)->type_name(valueName)->take_all());
+    return {m_app->add_option(name, callback, help)->type_name(valueName)->take_all(), m_grammar};
+}
+
+Option Command::addRemainingWords(const char *name, const char *help, QStringList &words) const
+{
+    const CLI::callback_t callback = [&words](const CLI::results_t &values) {
+        for (const std::string &value : values)
+            words += QString::fromStdString(value);
+        return true;
+    };
+    return {m_app->add_option(name, callback, help)->expected(1, -1)->allow_extra_args(), m_grammar};
 }
 
 Option Command::addHandledFlag(const char *name, const char *help, const std::function<void()> &apply) const
 {
-    return Option(m_app->add_flag_callback(name, apply, help));
+    return {m_app->add_flag_callback(name, apply, help), m_grammar};
 }
 
 Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const QStringList &words,
                                     Console &console)
 {
-    Invocation invocation;
-    CLI::App program("Records Daybook entries and syncs them with a server.", "daybook-cli");
-    program.option_defaults()->group("Options");
-    program.set_help_flag("-h,--help", "Print this help and exit");
-    program.formatter(std::make_shared<CompactHelpFormatter>());
-    program.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
-    addCommands({&program, &invocation});
-
-    // These settings come last, so that the commands do not inherit them.
-    program.set_help_all_flag("--help-all", "Print the options of all commands and exit");
-    program.set_version_flag("-v,--version", "daybook-cli " DAYBOOK_VERSION, "Print the version and exit");
-    addCommonOptions(&program, &invocation);
-    program.require_subcommand(1);
-    program.footer(mainFooter);
-
+    Grammar grammar(addCommands);
+    CLI::App &program = grammar.program;
     if (ManualPage::isRequested(words)) {
         prepareHelp(program);
         TRY_ASSIGN(const QString page, ManualPage::generate(program, words.last()));
@@ -234,10 +343,13 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
 
     const Tokens tokens = tokenize(program, words);
     console.setJson(tokens.optionNames.contains("--json"_L1));
-    TRY(checkTokens(program, tokens));
+    TRY_ASSIGN(const CLI::App *const selected, findCommand(program, tokens.commandWords));
+    TRY(checkOptions(grammar, *selected, tokens));
 
     QStringList orderedWords = tokens.commandWords + tokens.options;
-    if (!tokens.operands.isEmpty())
+    if (tokens.isHelpCommand)
+        orderedWords = tokens.commandWords + QStringList{u"--help"_s};
+    else if (!tokens.operands.isEmpty())
         orderedWords << u"--"_s << tokens.operands;
     std::vector<std::string> reversedWords; // CLI11 consumes the vector from its end.
     for (auto word = orderedWords.crbegin(); word != orderedWords.crend(); ++word)
@@ -258,13 +370,59 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
         console.print(QString::fromStdString(text.str()));
         return Invocation();
     } catch (const CLI::ParseError &error) {
-        if (tokens.commandWords.isEmpty())
-            return usageError({}, u"No command was given"_s);
-        return usageError(tokens.commandWords, QString::fromUtf8(error.what()));
+        if (selected == &program && !console.isJson()) {
+            console.print(
+                u"%1\n\nUsage: daybook-cli COMMAND [ARGUMENTS] [OPTIONS]\n\n%2\n"
+                "Run 'daybook-cli help' for all commands, and 'daybook-cli help add' for one.\n"_s.arg(
+                    QString::fromStdString(program.get_description()), QLatin1StringView(mainExamples)));
+            return Invocation();
+        }
+        QString problem = QString::fromUtf8(error.what());
+        if (const QStringList names = commandDescriptions(*selected).keys(); !names.isEmpty())
+            problem = u"Choose one of the commands "_s + names.join(", "_L1);
+        return usageError(grammar, *selected, problem);
     }
     if (tokens.optionNames.contains("--dry-run"_L1))
-        invocation.kind = CommandKind::Ordinary;
-    return invocation;
+        grammar.invocation.kind = CommandKind::Ordinary;
+    return grammar.invocation;
+}
+
+Completion completeCommandLine(void (*addCommands)(Command program), QStringList words)
+{
+    const Grammar grammar(addCommands);
+    Completion completion{.prefix = words.takeLast()};
+    if (completion.prefix.startsWith("--"_L1) && completion.prefix.contains(u'=')) {
+        words += completion.prefix.section(u'=', 0, 0);
+        completion.prefix = completion.prefix.section(u'=', 1);
+    }
+    const Tokens tokens = tokenize(grammar.program, words);
+    if (const qsizetype index = tokens.options.lastIndexOf("--data"_L1); index >= 0)
+        completion.dataFolder = tokens.options.value(index + 1);
+    const auto found = findCommand(grammar.program, tokens.commandWords);
+    if (!found)
+        return completion;
+
+    const CLI::App &command = **found;
+    const CLI::Option *option = nullptr;
+    if (tokens.isValueMissing)
+        option = command.get_option_no_throw(tokens.optionNames.last().toStdString());
+    else if (completion.prefix.startsWith(u'-'))
+        completion.words = optionDescriptions(command);
+    else if (tokens.isHelpCommand || !command.get_subcommands({}).empty())
+        completion.words = commandDescriptions(command);
+    else
+        option = positionalAt(command, tokens.operands.size());
+    if (!option)
+        return completion;
+
+    const std::string valueName = option->get_positional() ? option->get_name() : option->get_type_name();
+    if (valueName.ends_with("TRACKER"))
+        completion.source = Completion::Source::Trackers;
+    else if (valueName == "FILE" || valueName == "DIR")
+        completion.source = Completion::Source::Files;
+    for (const QStringList offered = grammar.offeredWords.value(option); const QString &word : offered)
+        completion.words.insert(word, {});
+    return completion;
 }
 
 } // namespace daybook

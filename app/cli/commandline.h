@@ -2,6 +2,7 @@
 
 #include "app/cli/console.h"
 
+#include <QMap>
 #include <QStringList>
 
 #include <functional>
@@ -18,12 +19,13 @@ class Option;
 namespace daybook {
 
 struct CommandContext;
+struct Grammar;
 
 /// Determines the housekeeping before and after a command.
 enum class CommandKind {
     Ordinary,
-    ChangesEntries, ///< unless `--dry-run` is given
-    ExpectsDamagedDatabase,
+    ChangesEntries,      ///< unless `--dry-run` is given
+    WithoutHousekeeping, ///< expects a damaged database, or needs none
 };
 
 /// The command that a valid command line selects.
@@ -33,6 +35,21 @@ struct Invocation
     std::function<Result<ExitCode>(const CommandContext &)> run;
     CommandKind kind = CommandKind::Ordinary;
     QString dataFolder; ///< empty for the default folder
+};
+
+/// The words that a shell can offer for the last word of a command line.
+struct Completion
+{
+    enum class Source {
+        Words,
+        Trackers, ///< the names of the account's trackers
+        Files,
+    };
+
+    Source source = Source::Words;
+    QMap<QString, QString> words = {}; ///< with their descriptions, which can be empty
+    QString prefix = {};               ///< the part that is typed already, without `--option=`
+    QString dataFolder = {};
 };
 
 /// Maps the words that an option accepts to their values.
@@ -47,13 +64,20 @@ Result<QString> parseText(const QString &text);
 Result<QString> parseNonEmpty(const QString &text);
 Result<int> parsePositive(const QString &text);
 
-/// Returns the names in \p choices as "a, b or c".
 template<typename T>
-QString joinChoices(const Choices<T> &choices)
+QStringList choiceNames(const Choices<T> &choices)
 {
     QStringList names;
     for (const auto &[name, value] : choices)
         names += QLatin1StringView(name);
+    return names;
+}
+
+/// Returns the names in \p choices as "a, b or c".
+template<typename T>
+QString joinChoices(const Choices<T> &choices)
+{
+    QStringList names = choiceNames(choices);
     const QString last = names.takeLast();
     return QStringLiteral("%1 or %2").arg(names.join(u", "), last);
 }
@@ -72,26 +96,30 @@ Result<T> parseChoice(const Choices<T> &choices, const QString &text)
 class Option
 {
 public:
-    explicit Option(CLI::Option *option) : m_option(option) {}
+    Option(CLI::Option *option, Grammar *grammar) : m_option(option), m_grammar(grammar) {}
 
     Option required(bool isRequired = true) const;
     Option needs(Option other) const;
     Option excludes(Option other) const;
     /// Handles each occurrence as it is read, so that it can override an earlier option with another name.
     Option inOrder() const;
+    /// Sets the \p words that a shell offers for the value.
+    Option offers(const QStringList &words) const;
 
 private:
     CLI::Option *m_option;
+    Grammar *m_grammar;
 };
 
 /// Declares the help, the options and the handler of one command. Copies refer to the same command.
 ///
 /// An option whose name has no leading dashes is a positional argument. The target of an option must be part
-/// of the arguments that setHandler() returns.
+/// of the arguments that setHandler() returns. A shell completes the values that are named TRACKER, FILE or
+/// DIR.
 class Command
 {
 public:
-    Command(CLI::App *app, Invocation *invocation) : m_app(app), m_invocation(invocation) {}
+    Command(CLI::App *app, Grammar *grammar) : m_app(app), m_grammar(grammar) {}
 
     /// Sets the help section of the subcommands that are added next.
     void beginSection(const char *title) const;
@@ -137,6 +165,9 @@ public:
         });
     }
 
+    /// Adds the last positional argument, which takes all remaining \p words.
+    Option addRemainingWords(const char *name, const char *help, QStringList &words) const;
+
     /// Adds an option that can be repeated. Each parsed value is appended to \p target.
     template<typename T, typename Parser>
     void addListOption(const char *name, const char *valueName, const std::string &help, QList<T> &target,
@@ -155,14 +186,15 @@ public:
                            const Choices<T> &choices) const
     {
         return addOption(name, valueName, help + ": " + joinChoices(choices).toStdString(), target,
-                         [choices](const QString &text) { return parseChoice(choices, text); });
+                         [choices](const QString &text) { return parseChoice(choices, text); })
+            .offers(choiceNames(choices));
     }
 
 private:
     Option addHandledFlag(const char *name, const char *help, const std::function<void()> &apply) const;
 
     CLI::App *m_app;
-    Invocation *m_invocation;
+    Grammar *m_grammar;
 };
 
 /// Parses \p words, which exclude the program name, for the commands that \p addCommands declares. Fails with
@@ -172,5 +204,8 @@ private:
 /// parsing fails.
 Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const QStringList &words,
                                     Console &console);
+
+/// Returns the completion of the last of \p words, which exclude the program name. That word can be empty.
+Completion completeCommandLine(void (*addCommands)(Command program), QStringList words);
 
 } // namespace daybook

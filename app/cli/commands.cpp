@@ -1,7 +1,12 @@
 #include "app/cli/commands.h"
 
+#include "app/cli/entrytext.h"
+#include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
+#include "app/cli/suggestion.h"
 #include "app/platform/terminal.h"
 #include "app/profile/singleinstance.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/textsearch.h"
 
 #include <DaybookSync/Attempt>
@@ -25,6 +30,36 @@ QLatin1StringView accountFieldName(AccountError::Field field)
     case AccountError::Field::None: break;
     }
     return "request"_L1;
+}
+
+/// Returns the NotFound error for \p name, with the most helpful next step.
+Error unknownTrackerError(const TrackerList &trackers, const QString &name)
+{
+    QStringList names;
+    for (const Tracker &tracker : trackers.listed())
+        names += tracker.title();
+    QString advice = suggestion(name, names);
+    if (advice.contains(u'\'' + name + u' ', Qt::CaseInsensitive))
+        advice += " Put a name with spaces in quotes."_L1;
+    if (advice.isEmpty() && !names.isEmpty())
+        advice = u" Run 'daybook-cli tracker list' to see the names."_s;
+
+    const QString templateId = name.toLower().replace(u' ', u'-');
+    if (!name.isEmpty() && isBareNumber(name))
+        advice += " The tracker comes before the value, as in 'daybook-cli add Weight 72.4'."_L1;
+    else if (templateTracker(templateId))
+        advice += u" To create the tracker, run 'daybook-cli tracker add --template %1'."_s.arg(templateId);
+    else
+        advice += " To create the tracker, run 'daybook-cli tracker add'."_L1;
+    return {ErrorKind::NotFound, u"No tracker is named '%1'.%2"_s.arg(name, advice), u"UNKNOWN_TRACKER"_s};
+}
+
+/// Describes the record \p id, which can be deleted, so that a user can tell it from others.
+QString describeCandidate(const EntryStore &store, const RecordId &id)
+{
+    const auto trackers = store.trackers();
+    const auto record = store.record(id);
+    return trackers && record ? describeRecord(*record, *trackers) : u"a deleted entry"_s;
 }
 
 } // namespace
@@ -55,6 +90,12 @@ Result<Account> CommandContext::signedInAccount() const
     return account;
 }
 
+Result<Present> CommandContext::present(const EntryStore &store, const Tracker &tracker) const
+{
+    TRY_ASSIGN(const AccountSettings settings, store.settings());
+    return Present{Calendar(settings).withMonthStart(tracker.monthStartDay), withLocalOffset(clock.now())};
+}
+
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
 
 Error incompleteRemovalError(Error cause)
@@ -75,11 +116,11 @@ Result<QString> readConfirmedPassword(const QString &prompt)
     return password;
 }
 
-Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name)
+Result<void> checkIsUnambiguous(const TrackerList &trackers, const QString &name)
 {
     const QList<Tracker> candidates = trackers.candidatesFor(name);
     if (candidates.size() <= 1)
-        return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
+        return {};
     QString detail =
         u"Several trackers are named '%1'. Use one of these ids instead of the name, or rename or merge the trackers:"_s
             .arg(name);
@@ -88,27 +129,26 @@ Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const
     return Error{ErrorKind::InvalidArgument, detail.chopped(1) + u'.', u"AMBIGUOUS_TRACKER"_s};
 }
 
-Error unknownTrackerError(const TrackerList &trackers, const QString &name)
+Result<Tracker> resolveTracker(const TrackerList &trackers, const QString &name)
 {
-    const QString similar = trackers.similarName(name);
-    QString hint = u"Run 'daybook-cli tracker list' to see the names."_s;
-    if (!similar.isEmpty())
-        hint = u"Did you mean '%1'?"_s.arg(similar);
-    return {ErrorKind::NotFound,
-            u"No tracker is named '%1'. %2 To create the tracker, run 'daybook-cli tracker add'."_s.arg(name,
-                                                                                                        hint),
-            u"UNKNOWN_TRACKER"_s};
+    TRY(checkIsUnambiguous(trackers, name));
+    if (const QList<Tracker> candidates = trackers.candidatesFor(name); !candidates.isEmpty())
+        return candidates.first();
+    const Tracker general = trackers.forId(defaultTracker().id);
+    if (foldCase(general.title()) == foldCase(name))
+        return general;
+    return unknownTrackerError(trackers, name);
 }
 
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
 {
-    TRY_ASSIGN(const auto tracker, resolveTracker(trackers, name));
+    TRY_ASSIGN(const Tracker tracker, resolveTracker(trackers, name));
     // A merged tracker is listed again if it has late settings, which another merge moves.
-    if (tracker && (tracker->isMerged() ? isListed(*tracker) : tracker->isInUse()))
-        return *tracker;
-    if (tracker && tracker->isMerged())
+    if (tracker.isMerged() ? isListed(tracker) : tracker.isInUse())
+        return tracker;
+    if (tracker.isMerged())
         return Error{ErrorKind::NotFound, u"'%1' was merged into '%2'. Use that name."_s.arg(
-                                              name, trackers.forId(tracker->mergedInto).name)};
+                                              name, trackers.forId(tracker.mergedInto).name)};
     return unknownTrackerError(trackers, name);
 }
 
@@ -117,14 +157,15 @@ Result<QString> findFieldKey(const Tracker &tracker, const QString &name)
     QList<TrackerField> fields = tracker.visibleFields();
     for (const CalculatedField &field : tracker.shownCalculatedFields())
         fields += field.toField();
+    QStringList names;
     for (const TrackerField &field : std::as_const(fields)) {
-        if (foldCase(tracker.uniqueNameOf(field)) == foldCase(name) || field.key == name)
+        names += tracker.uniqueNameOf(field);
+        if (foldCase(names.last()) == foldCase(name) || field.key == name)
             return field.key;
     }
-    return Error{
-        ErrorKind::InvalidArgument,
-        u"The tracker '%1' has no field '%2'. Run 'daybook-cli tracker list' to see the fields."_s.arg(
-            tracker.title(), name)};
+    return Error{ErrorKind::InvalidArgument,
+                 u"The tracker '%1' has no field '%2'. Its fields are '%3'."_s.arg(tracker.title(), name,
+                                                                                   names.join("', '"_L1))};
 }
 
 Result<QList<Record>> otherRecords(const EntryStore &store)
@@ -146,21 +187,25 @@ Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
             ErrorKind::InvalidArgument,
             u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
 
-    TRY_ASSIGN(auto ids, store.idsMatching(entryCollection().name, digits, 2));
+    constexpr int maxCandidates = 10;
+    TRY_ASSIGN(auto ids, store.idsEndingWith(entryCollection().name, digits, maxCandidates));
     TRY_ASSIGN(const auto records, otherRecords(store));
     for (const Record &record : records) {
-        const QString hex = record.id.uuid().toString(QUuid::Id128);
-        if (hex.startsWith(digits.toLower()) || hex.endsWith(digits.toLower()))
+        if (record.id.uuid().toString(QUuid::Id128).endsWith(digits, Qt::CaseInsensitive))
             ids += record.id;
     }
     if (ids.isEmpty())
-        return Error{ErrorKind::NotFound, u"No entry has an id that starts or ends with '%1'."_s.arg(text)};
-    if (ids.size() > 1)
         return Error{
-            ErrorKind::InvalidArgument,
-            u"'%1' matches several entries, including %2 and %3. Use more characters from the end of the id."_s
-                .arg(text, ids[0].toString(), ids[1].toString())};
-    return ids.first();
+            ErrorKind::NotFound,
+            u"No entry has an id that ends with '%1'. Run 'daybook-cli list' to see the ids."_s.arg(text)};
+    if (ids.size() == 1)
+        return ids.first();
+    QStringList candidates;
+    for (const RecordId &id : std::as_const(ids))
+        candidates += u"%1 for %2"_s.arg(id.toString().section(u'-', -1), describeCandidate(store, id));
+    return Error{ErrorKind::InvalidArgument,
+                 u"'%1' matches several entries. Use a longer id: %2."_s.arg(text, candidates.join("; "_L1)),
+                 u"AMBIGUOUS_ID"_s};
 }
 
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments)

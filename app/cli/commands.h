@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/commandline.h"
+#include "app/cli/dateargument.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/trackermapping.h"
@@ -25,6 +26,9 @@ struct CommandContext
     /// Returns the current account. Fails with notSignedInError() if it is the local-only account.
     Result<Account> signedInAccount() const;
 
+    /// Returns the present for relative dates. Months start on the Tracker::monthStartDay of \p tracker.
+    Result<Present> present(const EntryStore &store, const Tracker &tracker = {}) const;
+
     /// Makes a running desktop application reload its data.
     void notifyDataChanged() const;
 };
@@ -47,19 +51,19 @@ Error incompleteRemovalError(Error cause);
 /// Reads a new password like readPassword(). On a terminal, the user must type it twice.
 Result<QString> readConfirmedPassword(const QString &prompt);
 
-/// Returns the only element of TrackerList::candidatesFor(), or no value if there is none. Fails and lists
-/// the ids if \p name is ambiguous.
-Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name);
-/// Returns the NotFound error for \p name. It suggests a similar name, and the command that adds a tracker.
-Error unknownTrackerError(const TrackerList &trackers, const QString &name);
+/// Fails and lists the ids if TrackerList::candidatesFor() finds several trackers.
+Result<void> checkIsUnambiguous(const TrackerList &trackers, const QString &name);
+/// Returns the only element of TrackerList::candidatesFor(), or the tracker General, which needs no record.
+/// Fails if \p name is ambiguous or unknown. The error suggests similar names.
+Result<Tracker> resolveTracker(const TrackerList &trackers, const QString &name);
 /// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
 /// Returns the key of the visible or calculated field \p name of \p tracker; see Tracker::uniqueNameOf().
 /// Fails if there is none.
 Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
 
-/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text. The
-/// id can belong to a tracker or a setting.
+/// Returns the id that \p text spells out, or the only id in \p store that ends with \p text. The id can
+/// belong to a tracker or a setting. The error for an ambiguous \p text lists the candidates.
 Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text);
 /// Returns all records of \p store that are not entries.
 Result<QList<Record>> otherRecords(const EntryStore &store);
@@ -77,8 +81,15 @@ void runHousekeeping(const CommandContext &context);
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
                                       const RecordId &trackerId, const DateRange &days = {});
 
+/// Returns the command that answers a completion script, if \p words are its request.
+std::optional<Invocation> completionInvocation(void (*addCommands)(Command program),
+                                               const QStringList &words);
+
 // Each of these functions declares the commands of one source file, in the order of the help.
+void addTodayCommand(Command parent);
 void addEntryCommands(Command parent);
+void addListCommand(Command parent);
+void addInspectionCommands(Command parent); ///< in entrycommands.cpp
 void addResolutionCommands(Command parent); ///< in entrycommands.cpp
 void addTrackerCommands(Command parent);
 void addStatsCommand(Command parent);
@@ -95,5 +106,6 @@ void addExportCommand(Command parent);
 void addBackupCommands(Command parent);
 void addConvertCommand(Command parent);
 void addDiagnosticCommands(Command parent);
+void addCompletionCommand(Command parent);
 
 } // namespace daybook

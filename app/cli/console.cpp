@@ -25,7 +25,7 @@ QString toSentence(const QString &message)
     QString sentence = toSingleLine(message);
     if (!sentence.isEmpty() && !sentence.startsWith("http"_L1))
         sentence[0] = sentence[0].toUpper();
-    return sentence.endsWith(u'.') ? sentence : sentence + u'.';
+    return sentence.endsWith(u'.') || sentence.endsWith(u'?') ? sentence : sentence + u'.';
 }
 
 /// Adapts the messages of the sync library, which does not know the application, its commands or its entries.
@@ -84,6 +84,31 @@ void Console::printDiagnostic(const QString &text)
 {
     clearProgress();
     writeText(stderr, escapeControlCharacters(text));
+}
+
+void Console::printHint(const QString &text)
+{
+    if (!m_isJson && isTerminal(stdout))
+        printDiagnostic(text + u'\n');
+}
+
+bool Console::canAsk() const { return !m_isJson && isTerminal(stdin) && isTerminal(stderr); }
+
+QString Console::ask(const QString &question)
+{
+    printDiagnostic(toSingleLine(question) + u' ');
+    return readAnswer();
+}
+
+bool Console::confirm(const QString &question)
+{
+    for (;;) {
+        const QString answer = ask(question + " [y/N]"_L1).toLower();
+        if (u"no"_s.startsWith(answer))
+            return false;
+        if (u"yes"_s.startsWith(answer))
+            return true;
+    }
 }
 
 void Console::printWarning(const QString &message)

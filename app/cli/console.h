@@ -45,9 +45,18 @@ public:
 
     /// Writes \p text to standard error in either mode.
     void printDiagnostic(const QString &text);
+    /// Writes the line \p text to standard error, but only for a user who reads text output on a terminal.
+    void printHint(const QString &text);
     void printWarning(const QString &message);
     /// Prints \p error and returns \p exitCode, which by default depends on the kind of the error.
     ExitCode printError(const Error &error, std::optional<ExitCode> exitCode = {});
+
+    /// Returns true if a user can answer a question: the input and the errors use a terminal, without
+    /// `--json`.
+    bool canAsk() const;
+    QString ask(const QString &question); ///< returns the next line of the input
+    /// Asks \p question until the user answers. Returns false for no, an empty line and the end of the input.
+    bool confirm(const QString &question);
 
     /// Shows \p text until the next output replaces it. Does nothing unless standard error is a terminal.
     void showProgress(const QString &text);

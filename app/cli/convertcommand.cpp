@@ -77,9 +77,12 @@ Result<void> printConversionResult(const CommandContext &context, const QList<Co
     TRY_ASSIGN(const Account current, context.accounts.current());
     if (report.conflicting > 0) {
         text += u"There are two versions of %1. "_s.arg(formatRecordCount(report.conflicting));
-        if (current.isLocalOnly())
-            text += u"'daybook-cli history' lists the other version.\n"_s;
-        else
+        const auto isLocal = [](const Conversion &conversion) {
+            return conversion.destination.isLocalOnly();
+        };
+        if (std::ranges::any_of(conversions, isLocal))
+            text += u"Without an account, 'daybook-cli history' lists the other version.\n"_s;
+        if (!std::ranges::all_of(conversions, isLocal))
             text += u"Sync, then run 'daybook-cli list --show conflicts'.\n"_s;
     }
     if (!current.isLocalOnly()) {

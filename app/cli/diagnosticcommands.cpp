@@ -95,7 +95,7 @@ void addVerifyCommand(Command parent)
 {
     const Command command = parent.addCommand("verify", "Check the database, or compare it with the server",
                                               {"--json", "--remote", "--remote --repair"});
-    VerifyArguments &arguments = command.setHandler(runVerify, CommandKind::ExpectsDamagedDatabase);
+    VerifyArguments &arguments = command.setHandler(runVerify, CommandKind::WithoutHousekeeping);
     const Option remote =
         command.addFlag("--remote", "Also compare synced entries with the server", arguments.remote);
     command.addFlag("--repair", "Repair the differences and compare again", arguments.repair).needs(remote);
@@ -107,9 +107,10 @@ Result<ExitCode> runRescue(const CommandContext &context)
     const QList<Snapshot> snapshots = listSnapshots(context.paths.databasePath());
     // Print this first, because the snapshots matter most if the recovery fails.
     if (!snapshots.isEmpty() && !context.console.isJson())
-        context.console.print(u"The latest snapshot is from %1. If entries are missing afterwards, list the "
-                              "snapshots with 'daybook-cli snapshots' and use 'daybook-cli restore'.\n"_s.arg(
-                                  formatInstant(snapshots.first().createdAt)));
+        context.console.print(
+            u"The latest snapshot is from %1. If entries are missing afterwards, list the "
+            "snapshots with 'daybook-cli snapshot list' and use 'daybook-cli restore'.\n"_s.arg(
+                formatInstant(snapshots.first().createdAt)));
     context.console.showProgress(u"Recovering the database..."_s);
     auto recovered = recoverDatabase(context.paths.database());
     if (!recovered && recovered.error().kind == ErrorKind::StoreBusy)
@@ -132,7 +133,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
     QString text = describeIntegrity(report);
     if (!lost.isEmpty())
         text +=
-            u"The snapshots contain %1 that the database lacks. Run 'daybook-cli snapshots --restore-lost'.\n"_s
+            u"The snapshots contain %1 that the database lacks. Run 'daybook-cli snapshot restore-lost'.\n"_s
                 .arg(formatRecordCount(lostRecordCount(lost)));
     context.console.printResult({{u"entries"_s, recovery.recordCount},
                                  {u"unsynced"_s, recovery.unsyncedCount},
@@ -171,7 +172,7 @@ void addDiagnosticCommands(Command parent)
     parent
         .addCommand("rescue", "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
                     "Close Daybook first. The previous file is kept in the data folder.")
-        .setHandler(runRescue, CommandKind::ExpectsDamagedDatabase);
+        .setHandler(runRescue, CommandKind::WithoutHousekeeping);
     parent.addCommand("metrics", "Print queue metrics in the Prometheus format", {"> daybook.prom"})
         .setHandler(runMetrics);
     parent.addCommand("report", "Print a support report without personal data", {"> report.txt"})

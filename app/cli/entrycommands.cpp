@@ -1,15 +1,13 @@
 #include "app/cli/commands.h"
+#include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "models/calendar/timeresolver.h"
 #include "models/entry/fieldtext.h"
-#include "models/import/parsers/datetimeparser.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
 
 #include <QJsonArray>
-#include <QRegularExpression>
 
 namespace daybook {
 
@@ -17,14 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int defaultListLimit = 50;
-constexpr int listPageSize = 1000;
 constexpr auto keepBothHint =
     "Keeping both versions is not possible here. Use --keep with mine or theirs."_L1;
-
-constexpr const char *timeHelp =
-    R"(TIME is a date without a time (2026-05-01), a local time ("2026-05-01 09:00"), or
-an RFC 3339 time with an offset (2026-05-01T09:00:00+09:00).)";
 
 constexpr const char *valueHelp =
     R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
@@ -39,63 +31,19 @@ struct EntryArguments
 {
     QString entryId;
     std::optional<QString> tracker; ///< a name for resolveTracker()
-    QString values;                 ///< see assignValues()
-    QString oldMeterReadings;       ///< has the same form as `values`
+    QStringList valueWords;         ///< see assignValues()
+    QString oldMeterReadings;       ///< see assignValues()
     QStringList units;              ///< see withInputUnits()
     bool isConfirmed = false;
-    std::optional<EntryTime> recordedAt;
+    std::optional<TimeArgument> recordedAt;
     QStringList fieldAssignments; ///< see confirmMapping()
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 };
 
-/// Returns \p text, which has the values of consecutive fields. Checks only their syntax, because the tracker
-/// is not known yet.
-Result<QString> parseValueList(const QString &text)
-{
-    const QStringList values = splitValues(text, {});
-    for (const QString &value : values) {
-        const FieldType type = value.contains(u':') ? FieldType::Duration : FieldType::Number;
-        if (value != "-"_L1 && isBareNumber(value) && (!value.isEmpty() || values.size() == 1))
-            TRY(parseValueArgument({.key = {}, .type = type}, value));
-    }
-    return text;
-}
-
-Result<EntryTime> parseTime(const QString &text)
-{
-    if (const auto time = EntryTime::fromString(text))
-        return time;
-    // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
-    static const QRegularExpression isoPattern(
-        uR"(^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$)"_s);
-    std::optional<ParsedDateTime> parsed;
-    if (isoPattern.match(text).hasMatch())
-        parsed = ParsedDateTime::parse(QString(text).replace(u' ', u'T'));
-    if (!parsed)
-        return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
-    const QDate date = parsed->date(DateOrder::YearFirst);
-
-    const QTime time =
-        QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay.value_or(Milliseconds()).count()));
-    if (date.isValid() && time.isValid()) {
-        const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
-        QList<OffsetDateTime> times;
-        if (parsed->utcOffset)
-            times.append(OffsetDateTime{clockTime - *parsed->utcOffset, *parsed->utcOffset});
-        else
-            times = TimeResolver().resolve(clockTime);
-        // The conversion checks the range of years.
-        if (!times.isEmpty() && OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
-            return EntryTime(times.first());
-    }
-    return Error{ErrorKind::InvalidArgument,
-                 u"'%1' does not exist in the calendar or the local time zone"_s.arg(text)};
-}
-
 Option addEntryId(Command command, QString &entryId)
 {
-    return command.addOption("ENTRY-ID", "", "An id, or 4 or more characters of its end or start", entryId);
+    return command.addOption("ID", "", "An id from 'list', or its last 4 or more characters", entryId);
 }
 
 /// Makes \p command pass its only argument, the id of an entry, to \p handler.
@@ -107,8 +55,8 @@ void setEntryHandler(Command command, Result<ExitCode> (*handler)(const CommandC
 
 void addFieldOptions(Command command, EntryArguments &arguments)
 {
-    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt, parseTime);
-    addTrackerOption(command, "The name or the id of the tracker", arguments.tracker);
+    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt, TimeArgument::parse)
+        .offers({u"today"_s, u"yesterday"_s});
     command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
     for (const Field &field : additionalEntryFields()) {
         const bool isText = field.type == Field::Text;
@@ -122,7 +70,7 @@ void addFieldOptions(Command command, EntryArguments &arguments)
                                  });
     }
     command.addOption("--old-meter", "VALUE", "The last reading of a replaced meter",
-                      arguments.oldMeterReadings, parseValueList);
+                      arguments.oldMeterReadings, parseNonEmpty);
     addUnitOption(command, arguments.units);
     command.addFlag("--confirm", "Confirm that an unlikely value is correct", arguments.isConfirmed);
 }
@@ -142,36 +90,42 @@ Result<void> checkIsEntry(const EntryStore &store, const RecordId &id)
     return {};
 }
 
-/// Notifies the desktop application of a change to record \p id, and prints the record.
-Result<ExitCode> reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id)
+/// Notifies the desktop application of a change to record \p id, and confirms it with \p sentence. There, %1
+/// stands for the description of the record, and %2 for its shortId(). \p previous is the record before the
+/// change, which is described if the change has removed it.
+ExitCode reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id,
+                      const QString &sentence, const std::optional<Record> &previous = {})
 {
     context.notifyDataChanged();
-    const auto record = store.record(id);
     // The change is saved, so a failure here must not fail the command.
-    const auto trackers = store.trackers();
-    QJsonObject json = deletedEntryJson(id);
-    if (record)
-        json = toJson(*record, trackers ? *trackers : TrackerList());
-    context.console.printResult(json, id.toString() + u'\n');
+    const auto stored = store.trackers();
+    const TrackerList trackers = stored ? *stored : TrackerList();
+    const auto record = store.record(id);
+    const std::optional<Record> described = record ? *record : previous;
+    context.console.printResult(
+        record ? toJson(*record, trackers) : deletedEntryJson(id),
+        sentence.arg(described ? describeRecord(*described, trackers) : u"the entry"_s, shortId(id)) + u'\n');
     return ExitCode::Success;
 }
 
-/// Applies \p mutate to the entry, tracker or setting with the full or abbreviated \p entryId.
-Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entryId,
+/// Applies \p mutate to the entry, tracker or setting with the full or abbreviated \p entryId. See
+/// reportChange() for \p sentence.
+Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entryId, const QString &sentence,
                               const std::function<Result<void>(EntryStore &, const RecordId &)> &mutate)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const auto id, resolveEntryId(*store, entryId));
+    const auto previous = store->record(id);
     TRY(mutate(*store, id));
-    return reportChange(context, *store, id);
+    return reportChange(context, *store, id, sentence, previous ? std::optional(*previous) : std::nullopt);
 }
 
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
 Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
-                                     const EntryArguments &arguments)
+                                     const EntryArguments &arguments, const Present &present)
 {
     TRY_ASSIGN(const Tracker input, withInputUnits(tracker, arguments.units));
-    TRY(assignValues(input, arguments.values, entry.values));
+    TRY(assignValueWords(input, arguments.valueWords, entry.values));
     TRY(assignValues(input, arguments.oldMeterReadings, entry.replacedReadings));
     for (const TrackerField &field : tracker.visibleFields()) {
         const bool isReplaced = !arguments.oldMeterReadings.isEmpty() && entry.replacedReading(field.key);
@@ -181,7 +135,9 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
                 u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(field.name)};
     }
     entry.isConfirmed = entry.isConfirmed || arguments.isConfirmed;
-    entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
+    if (arguments.recordedAt) {
+        TRY_ASSIGN(entry.recordedAt, arguments.recordedAt->resolve(present));
+    }
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
@@ -189,15 +145,39 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
     return EntryFields::from(result);
 }
 
-/// Calls checkEntry() with the stored entries around \p draft. \p original is empty for a new entry.
-Result<CheckedEntry> checkDraft(const EntryStore &store, const Tracker &tracker, const EntryFields &draft,
-                                const EntryArguments &arguments, const std::optional<Entry> &original = {})
+bool mayBeReplacedMeter(const UnusualValue &value)
+{
+    return value.reason == UnusualValue::Reason::BelowPreviousReading && !value.isOldMeter;
+}
+
+/// Calls checkEntry() with the stored entries around \p draft, and asks its question on a terminal. Fails
+/// with Canceled if the user declines. \p original is empty for a new entry.
+Result<CheckedEntry> checkDraft(Console &console, const EntryStore &store, const Tracker &tracker,
+                                const EntryFields &draft, const EntryArguments &arguments,
+                                const std::optional<Entry> &original = {})
 {
     const RecordId excludedId = original ? original->id : RecordId();
     const auto originalFields = original ? std::optional(original->fields) : std::nullopt;
     TRY_ASSIGN(const auto adjacent, store.adjacentEntries(tracker, draft.recordedAt, excludedId));
     TRY_ASSIGN(const CheckedEntry checked, checkEntry(draft, tracker, adjacent, originalFields));
-    return arguments.isConfirmed ? checked.confirmed() : checked;
+    if (arguments.isConfirmed)
+        return checked.confirmed();
+    const auto &question = checked.question();
+    if (!question || !console.canAsk())
+        return checked;
+    if (!console.confirm(question->question(QLocale::c())))
+        return Error{ErrorKind::Canceled,
+                     u"Nothing was saved. Correct the entry, or add --confirm to keep it as it is."_s};
+    if (!mayBeReplacedMeter(*question))
+        return checked.confirmed();
+
+    const TrackerField &field = question->field;
+    const QString answer = console.ask(u"What was the last reading of the old meter? [%1]"_s.arg(
+        formatQuantity(field, question->adjacentValue, QLocale::c())));
+    EntryFields replaced = draft;
+    TRY_ASSIGN(replaced.replacedReadings[field.key],
+               answer.isEmpty() ? Result(question->adjacentValue) : parseValueArgument(field, answer));
+    return checkDraft(console, store, tracker, replaced, arguments, original);
 }
 
 /// Prints the question about the saved \p entry as a warning, because a script cannot answer it.
@@ -206,29 +186,14 @@ void warnAboutQuestion(Console &console, const CheckedEntry &entry, const Record
     const auto &question = entry.question();
     if (!question)
         return;
-    QString advice = u"Run 'daybook-cli edit %1' to correct it, or add --confirm to keep it."_s;
+    QString advice =
+        u"To correct it, run 'daybook-cli edit %1 VALUE'. To keep it, run 'daybook-cli edit %1 --confirm'."_s;
     if (question->reason == UnusualValue::Reason::SamePayment)
         advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
-    else if (question->reason == UnusualValue::Reason::BelowPreviousReading && !question->isOldMeter)
+    else if (mayBeReplacedMeter(*question))
         advice += " For a replaced meter, add its last reading with --old-meter."_L1;
     console.printWarning(question->question(QLocale::c()) + " The entry is saved. "_L1 +
-                         advice.arg(id.toString()));
-}
-
-/// Returns the trackers and settings that `list` shows in addition to the entries that match \p filter.
-Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryFilter &filter)
-{
-    const bool selectsSyncState = filter.sync != EntryFilter::Sync::All || filter.errorCode;
-    if (!selectsSyncState || !filter.search.isEmpty() || filter.from.isValid() || filter.to.isValid())
-        return QList<Record>();
-    TRY_ASSIGN(auto records, otherRecords(store));
-    const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
-    records.removeIf([&](const Record &record) {
-        return !syncFilter.matches({record.id, {}, record.deleted, record.server, record.sync}) ||
-               (filter.trackerId && record.id != *filter.trackerId &&
-                record.fields.value(u"tracker"_s) != FieldValue(filter.trackerId->toString()));
-    });
-    return records;
+                         advice.arg(shortId(id)));
 }
 
 /// Returns the collection of \p revision, whose record may no longer exist.
@@ -294,44 +259,63 @@ Result<ExitCode> resolveAllConflicts(const CommandContext &context, KeptVersion 
     return counts.conflicts > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
+/// Fails if the name of the tracker and the first of several values can also be the name of another tracker
+/// that lacks its quotes, as in `add Car 2 50000`.
+Result<void> checkQuoting(const TrackerList &trackers, const QString &name, const QStringList &valueWords)
+{
+    QString longer = name;
+    for (const QString &word : valueWords.mid(0, valueWords.size() - 1)) {
+        longer += u' ' + word;
+        if (!trackers.named(longer).isEmpty())
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"This can mean the tracker '%1' or '%2'. Put the name '%2' in quotes, or else put all values in one pair of quotes."_s
+                    .arg(name, longer),
+                u"AMBIGUOUS_TRACKER"_s};
+    }
+    return {};
+}
+
 Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const QString name = arguments.tracker.value_or(QString()).trimmed();
-    TRY_ASSIGN(const auto existing, resolveTracker(trackers, name));
-    if (!existing)
-        return unknownTrackerError(trackers, name);
-    const Tracker &tracker = *existing;
-    const QStringList texts = splitValues(arguments.values, tracker.visibleFields());
+    TRY_ASSIGN(const Tracker tracker, resolveTracker(trackers, name));
+    TRY(checkQuoting(trackers, name, arguments.valueWords));
+    const QStringList texts = splitValues(arguments.valueWords.join(u' '), tracker.visibleFields());
     const bool hasValues = !texts.join(QString()).isEmpty();
     if (!hasValues && !tracker.defaultValue && arguments.note.value_or(QString()).isEmpty())
-        return Error{ErrorKind::InvalidArgument,
-                     u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
-    EntryFields entry{tracker.id, withLocalOffset(context.clock.now())};
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"'%1' needs a VALUE after its name, or a --note. Run 'daybook-cli add --help' for usage."_s.arg(
+                tracker.title())};
+    TRY_ASSIGN(const Present present, context.present(*store));
+    EntryFields entry{tracker.id, present.now};
     const bool isNoteAlone = !hasValues && arguments.note && tracker.subject() == Subject::Medication;
     if (texts.first().isEmpty() && !isNoteAlone)
         entry.setValue(tracker.fields.first().key, tracker.defaultValue);
-    TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments));
+    TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments, present));
     entry = trackers.followMerges(entry);
     TRY_ASSIGN(const CheckedEntry checked,
-               checkDraft(*store, trackers.forId(entry.trackerId), entry, arguments));
+               checkDraft(context.console, *store, trackers.forId(entry.trackerId), entry, arguments));
     TRY_ASSIGN(const auto id, store->addEntry(checked));
     warnAboutQuestion(context.console, checked, id);
     warnIfSignedOut(context, store->account());
-    return reportChange(context, *store, id);
+    return reportChange(context, *store, id, u"Recorded %1 (id %2)."_s);
 }
 
 void addAddCommand(Command parent)
 {
     const Command command =
         parent.addCommand("add", "Add an entry",
-                          {"72.4 --tracker Weight", "120/80/64 --tracker \"Blood Pressure\"",
-                           "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
-                          valueHelp + std::string(timeHelp) + " The default is now.");
+                          {"Weight 72.4", "\"Blood Pressure\" 120/80 64 --at 07:30",
+                           "Expenses 12.50 --label Food --note Lunch --at yesterday", "Walk"},
+                          valueHelp + std::string(TimeArgument::help) + "\nThe default is now.");
     EntryArguments &arguments = command.setHandler(runAdd, CommandKind::ChangesEntries);
-    command.addOption("VALUE", "", "Required unless there is a note or a default value", arguments.values,
-                      parseValueList);
+    command.addOption("TRACKER", "", "The name of the tracker", arguments.tracker, parseNonEmpty).required();
+    command.addRemainingWords("VALUE", "Required unless there is a note or a default value",
+                              arguments.valueWords);
     addFieldOptions(command, arguments);
 }
 
@@ -353,61 +337,51 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
             TRY_ASSIGN(moved, complete.apply(moved));
             tracker = complete.target;
         }
-        TRY_ASSIGN(const EntryFields edited, withFieldOptions(tracker, moved, arguments));
-        TRY_ASSIGN(const CheckedEntry checked, checkDraft(store, tracker, edited, arguments, entry));
+        TRY_ASSIGN(const Present present, context.present(store));
+        TRY_ASSIGN(const EntryFields edited, withFieldOptions(tracker, moved, arguments, present));
+        TRY_ASSIGN(const CheckedEntry checked,
+                   checkDraft(context.console, store, tracker, edited, arguments, entry));
         TRY(store.editEntry(entry, checked, isMove ? std::optional(tracker) : std::nullopt));
         warnAboutQuestion(context.console, checked, id);
         return {};
     };
-    return mutateRecord(context, arguments.entryId, edit);
+    return mutateRecord(context, arguments.entryId, u"The entry %2 is now %1."_s, edit);
 }
 
 void addEditCommand(Command parent)
 {
     const Command command = parent.addCommand(
-        "edit", "Change an entry", {"3f2a --value 72.1 --note \"After a run\"", "3f2a --value //66"},
-        std::string(valueHelp) + "An omitted value is kept, and - removes a value.\n" + timeHelp);
+        "edit", "Change an entry",
+        {"3f2a9c1 72.1 --note \"After a run\"", "3f2a9c1 //66", "3f2a9c1 --at yesterday"},
+        std::string(valueHelp) + "An omitted value is kept, and - removes a value.\n" + TimeArgument::help);
     EntryArguments &arguments = command.setHandler(runEdit, CommandKind::ChangesEntries);
     addEntryId(command, arguments.entryId).required();
-    command.addOption("--value", "VALUE", "The values", arguments.values, parseValueList);
+    command.addRemainingWords("VALUE", "The new values", arguments.valueWords);
+    addTrackerOption(command, "Move the entry to this tracker", arguments.tracker);
     addMapOption(command, arguments.fieldAssignments);
     addFieldOptions(command, arguments);
 }
 
 Result<ExitCode> runDelete(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) -> Result<void> {
-        TRY(checkIsEntry(store, id));
-        return store.remove({id});
-    });
-}
-
-Result<ExitCode> runDeleted(const CommandContext &context)
-{
-    TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const auto records, store->deletedRecords(entryCollection().name));
-    QJsonArray entries;
-    QString text;
-    for (const DeletedRecord &record : records) {
-        QJsonObject entry = toJson(entryCollection(), record.revision);
-        entry[u"clientEntryId"_s] = record.id.toString();
-        entries.append(entry);
-        text += record.id.toString() + "  "_L1 + toLine(entryCollection(), record.revision, trackers);
-    }
-    context.console.printResult({{u"entries"_s, entries}}, text);
-    return ExitCode::Success;
+    const QString sentence = u"Deleted %1.\nTo restore it, run 'daybook-cli undelete %2'."_s;
+    return mutateRecord(context, entryId, sentence,
+                        [](EntryStore &store, const RecordId &id) -> Result<void> {
+                            TRY(checkIsEntry(store, id));
+                            return store.remove({id});
+                        });
 }
 
 Result<ExitCode> runUndelete(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, entryId,
+    return mutateRecord(context, entryId, u"Restored %1 (id %2)."_s,
                         [](EntryStore &store, const RecordId &id) { return store.restoreEntries({id}); });
 }
 
 Result<ExitCode> runResend(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, entryId, &EntryStore::sendAsNew);
+    return mutateRecord(context, entryId, u"Queued %1 (id %2) as a new change for the next sync."_s,
+                        &EntryStore::sendAsNew);
 }
 
 /// The arguments of `discard`, `retry` and `resolve`.
@@ -424,14 +398,15 @@ Result<ExitCode> runDiscard(const CommandContext &context, const ResolutionArgum
     if (arguments.all)
         return discardAllRejected(context, *arguments.cause);
     if (arguments.entryId.isEmpty())
-        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID, or --all and --cause."_s};
-    return mutateRecord(context, arguments.entryId, &EntryStore::discardChange);
+        return Error{ErrorKind::InvalidArgument, u"Specify an ID, or --all and --cause."_s};
+    return mutateRecord(context, arguments.entryId, u"Discarded the unsynced changes of %1 (id %2)."_s,
+                        &EntryStore::discardChange);
 }
 
 void addDiscardCommand(Command parent)
 {
     const Command command = parent.addCommand("discard", "Discard the unsynced changes of an entry",
-                                              {"3f2a", "--all --cause LOST_BY_SERVER"});
+                                              {"3f2a9c1", "--all --cause LOST_BY_SERVER"});
     ResolutionArguments &arguments = command.setHandler(runDiscard);
     const Option entryId = addEntryId(command, arguments.entryId);
     const Option all = command.addFlag("--all", "Discard all rejected changes with one cause", arguments.all)
@@ -445,18 +420,19 @@ Result<ExitCode> runRetry(const CommandContext &context, const ResolutionArgumen
     if (arguments.all)
         return retryAllRejected(context, arguments.cause);
     if (arguments.entryId.isEmpty())
-        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
-    return mutateRecord(context, arguments.entryId, [](EntryStore &store, const RecordId &id) {
-        const auto record = store.record(id);
-        const bool isAlreadyPending = record && record->sync.state == SyncState::Pending;
-        return isAlreadyPending ? Result<void>() : store.retryChange(id);
-    });
+        return Error{ErrorKind::InvalidArgument, u"Specify an ID or --all."_s};
+    return mutateRecord(context, arguments.entryId, u"Queued %1 (id %2) for the next sync."_s,
+                        [](EntryStore &store, const RecordId &id) {
+                            const auto record = store.record(id);
+                            const bool isAlreadyPending = record && record->sync.state == SyncState::Pending;
+                            return isAlreadyPending ? Result<void>() : store.retryChange(id);
+                        });
 }
 
 void addRetryCommand(Command parent)
 {
     const Command command =
-        parent.addCommand("retry", "Queue a rejected change again", {"3f2a", "--all --cause FORBIDDEN"});
+        parent.addCommand("retry", "Queue a rejected change again", {"3f2a9c1", "--all --cause FORBIDDEN"});
     ResolutionArguments &arguments = command.setHandler(runRetry);
     const Option entryId = addEntryId(command, arguments.entryId);
     const Option all =
@@ -469,7 +445,7 @@ Result<ExitCode> runResolve(const CommandContext &context, const ResolutionArgum
     if (arguments.all)
         return resolveAllConflicts(context, arguments.keptVersion);
     if (arguments.entryId.isEmpty())
-        return Error{ErrorKind::InvalidArgument, u"Specify an ENTRY-ID or --all."_s};
+        return Error{ErrorKind::InvalidArgument, u"Specify an ID or --all."_s};
     const KeptVersion kept = arguments.keptVersion;
     const auto resolve = [kept](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY_ASSIGN(const RecordDetails details, store.details(id));
@@ -481,13 +457,13 @@ Result<ExitCode> runResolve(const CommandContext &context, const ResolutionArgum
             return Error{ErrorKind::InvalidArgument, keepBothHint};
         return store.resolveConflict(*resolution);
     };
-    return mutateRecord(context, arguments.entryId, resolve);
+    return mutateRecord(context, arguments.entryId, u"Resolved the conflict of %1 (id %2)."_s, resolve);
 }
 
 void addResolveCommand(Command parent)
 {
     const Command command = parent.addCommand(
-        "resolve", "Resolve one conflict or all conflicts", {"3f2a --keep theirs", "--all --keep mine"},
+        "resolve", "Resolve one conflict or all conflicts", {"3f2a9c1 --keep theirs", "--all --keep mine"},
         "'mine' is the local version and 'theirs' is the server version. 'both' keeps\n"
         "them as separate entries. Run 'daybook-cli show' to compare them.");
     ResolutionArguments &arguments = command.setHandler(runResolve);
@@ -499,116 +475,6 @@ void addResolveCommand(Command parent)
                                               {"theirs", KeptVersion::Remote},
                                               {"both", KeptVersion::Both}})
         .required();
-}
-
-QStringList sortFieldNames()
-{
-    QStringList names{u"time"_s, u"value"_s, u"tracker"_s, u"note"_s};
-    for (const Field &field : additionalEntryFields())
-        names += field.name;
-    return names << EntryOrder::syncStateField;
-}
-
-Result<EntryOrder> parseOrder(const QString &text)
-{
-    if (!sortFieldNames().contains(text))
-        return expectedError(u"one of "_s + sortFieldNames().join(", "_L1), text);
-    return text == "time"_L1 ? EntryOrder() : EntryOrder{text, Qt::AscendingOrder};
-}
-
-struct ListArguments
-{
-    std::optional<QString> tracker; ///< a name for resolveTracker()
-    EntryFilter filter;
-    EntryOrder order;
-    bool reverse = false;
-    std::optional<int> limit;
-    bool all = false;
-};
-
-Result<ExitCode> runList(const CommandContext &context, const ListArguments &arguments)
-{
-    Console &console = context.console;
-    TRY_ASSIGN(const auto store, context.openStore());
-    const int requestedLimit = arguments.all ? Query::noLimit : arguments.limit.value_or(defaultListLimit);
-    const int limit = std::min(requestedLimit, Query::noLimit - 1); // Leaves room for the extra id.
-    TRY(checkDateRange(arguments.filter));
-    TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const AccountSettings settings, store->settings());
-    EntryFilter filter = arguments.filter;
-    filter.dayStartHour = settings.dayStartHour;
-    if (arguments.tracker) {
-        TRY_ASSIGN(const auto tracker, resolveTracker(trackers, *arguments.tracker));
-        if (!tracker)
-            return unknownTrackerError(trackers, *arguments.tracker);
-        filter.trackerId = tracker->id;
-    }
-    EntryOrder order = arguments.order;
-    filter.trackers = trackers;
-    if (!order.isByTime())
-        order.trackers = trackers;
-    if (arguments.reverse)
-        order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
-    // The extra id shows whether the list continues.
-    TRY_ASSIGN(auto ids, store->entryIds(filter, order, limit + 1));
-    const bool hasMore = ids.size() > limit;
-    if (hasMore)
-        ids.removeLast();
-    TRY_ASSIGN(const auto otherMatches, matchingOtherRecords(*store, filter));
-    QJsonArray others;
-    for (const Record &record : otherMatches) {
-        others.append(toJson(record, trackers));
-        if (!console.isJson())
-            console.print(toLine(record, trackers));
-    }
-    QJsonArray entries;
-    for (qsizetype first = 0; first < ids.size(); first += listPageSize) {
-        TRY_ASSIGN(const auto page, readEntries(*store, ids.mid(first, listPageSize)));
-        QString text;
-        for (const Entry &entry : page) {
-            const Record record = entry.toRecord();
-            if (console.isJson())
-                entries.append(toJson(record, trackers));
-            else
-                text += toLine(record, trackers);
-        }
-        console.print(text);
-    }
-    console.printResult({{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}}, {});
-    if (hasMore && !arguments.limit && !console.isJson()) {
-        const QLatin1StringView position = order == EntryOrder() ? "newest"_L1 : "first"_L1;
-        console.printDiagnostic(
-            u"Showing the %1 %2 entries. Use --all or --limit to see more.\n"_s.arg(position).arg(
-                defaultListLimit));
-    }
-    return ExitCode::Success;
-}
-
-void addListCommand(Command parent)
-{
-    const Command command =
-        parent.addCommand("list", "List entries, newest first",
-                          {"--tracker Weight --limit 10", "--show unsynced", "--all --json",
-                           "--from 2026-05-01 --to 2026-05-31 --sort value --reverse"},
-                          "DATE has the form 2026-05-01 and refers to the UTC offset of each entry.\n"
-                          "Sorting by any field other than time lists the lowest value first.");
-    ListArguments &arguments = command.setHandler(runList);
-    using enum EntryFilter::Sync;
-    EntryFilter &filter = arguments.filter;
-    command.addChoiceOption(
-        "--show", "FILTER", "Sync state", filter.sync,
-        Choices<EntryFilter::Sync>{
-            {"all", All}, {"unsynced", NotSynced}, {"attention", NeedsAttention}, {"conflicts", Conflicts}});
-    command.addOption("--cause", "CODE", "Only entries with this error code", filter.errorCode);
-    addTrackerOption(command, "Only entries of this tracker", arguments.tracker);
-    command.addOption("--search", "WORDS", "Only entries whose text contains every word", filter.search);
-    addRangeOptions(command, filter);
-    command.addOption("--sort", "FIELD", "Sort by " + sortFieldNames().join(", "_L1).toStdString(),
-                      arguments.order, parseOrder);
-    command.addFlag("--reverse", "Reverse the sort order", arguments.reverse);
-    const Option limit = command.addOption("--limit", "N", "List at most N entries (default: 50)",
-                                           arguments.limit, parsePositive);
-    command.addFlag("--all", "List all matching entries", arguments.all).excludes(limit);
 }
 
 Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
@@ -623,12 +489,8 @@ Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
 
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     QJsonObject json = details ? toJson(details->record, trackers) : deletedEntryJson(id);
-    QString text = details ? toLine(details->record, trackers) : u"deleted  %1\n"_s.arg(id.toString());
-    if (details && details->record.collection.name == entryCollection().name) {
-        const EntryFields entry = EntryFields::from(details->record.fields);
-        if (const Tracker tracker = trackers.forId(entry.trackerId); tracker.stored.record)
-            text += toText(tracker, entry);
-    }
+    QString text =
+        details ? recordDetailsText(details->record, trackers) : u"Id: %1 [deleted]\n"_s.arg(id.toString());
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {
         json[u"conflict"_s] = toJson(*conflict);
         text += toText(*conflict, trackers);
@@ -661,10 +523,19 @@ Result<ExitCode> runHistory(const CommandContext &context, const QString &entryI
     }
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     QJsonArray revisionArray;
+    QList<EntryRow> rows;
     for (const Revision &revision : revisions) {
-        revisionArray.append(toJson(collectionOf(revision), revision));
-        text += toLine(collectionOf(revision), revision, trackers);
+        const Collection &collection = collectionOf(revision);
+        revisionArray.append(toJson(collection, revision));
+        if (collection.name == entryCollection().name)
+            rows.append({withLocalOffset(revision.replacedAt).wallClock().toString(u"yyyy-MM-dd HH:mm"),
+                         EntryFields::from(revision.fields), revisionReasonName(revision.reason)});
+        else
+            text += toLine(collection, revision, trackers);
     }
+    const bool isOneTracker = std::ranges::all_of(
+        rows, [&rows](const EntryRow &row) { return row.entry.trackerId == rows.first().entry.trackerId; });
+    text += entryTable(rows, trackers, u"REPLACED"_s, u"REASON"_s, isOneTracker);
     context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
     return ExitCode::Success;
 }
@@ -675,14 +546,17 @@ void addEntryCommands(Command parent)
 {
     addAddCommand(parent);
     addEditCommand(parent);
-    setEntryHandler(parent.addCommand("delete", "Delete an entry", {"3f2a"}), runDelete,
+    setEntryHandler(parent.addCommand("delete", "Delete an entry", {"3f2a9c1"}), runDelete,
                     CommandKind::ChangesEntries);
-    parent.addCommand("deleted", "List recently deleted entries", {"--json"}).setHandler(runDeleted);
-    setEntryHandler(parent.addCommand("undelete", "Restore a recently deleted entry", {"3f2a"}), runUndelete);
-    addListCommand(parent);
-    setEntryHandler(parent.addCommand("show", "Show an entry, its conflict and its sync attempts", {"3f2a"}),
-                    runShow);
-    setEntryHandler(parent.addCommand("history", "List the earlier revisions of an entry", {"3f2a"}),
+    setEntryHandler(parent.addCommand("undelete", "Restore a recently deleted entry", {"3f2a9c1"}),
+                    runUndelete);
+}
+
+void addInspectionCommands(Command parent)
+{
+    setEntryHandler(
+        parent.addCommand("show", "Show an entry, its conflict and its sync attempts", {"3f2a9c1"}), runShow);
+    setEntryHandler(parent.addCommand("history", "List the earlier revisions of an entry", {"3f2a9c1"}),
                     runHistory);
 }
 
@@ -690,7 +564,7 @@ void addResolutionCommands(Command parent)
 {
     addRetryCommand(parent);
     setEntryHandler(
-        parent.addCommand("resend", "Queue the local state of an entry as a new change", {"3f2a"},
+        parent.addCommand("resend", "Queue the local state of an entry as a new change", {"3f2a9c1"},
                           "In a conflict, this chooses the local version and overwrites the server version."),
         runResend);
     addDiscardCommand(parent);

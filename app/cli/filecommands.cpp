@@ -17,9 +17,9 @@ namespace {
 
 struct ExportArguments
 {
-    QString path;                     ///< "-" is standard output
-    QStringList exportedTrackers;     ///< names for findTracker()
-    EntryFilter filter;               ///< only the dates
+    QString path;                 ///< "-" is standard output
+    QStringList exportedTrackers; ///< names for findTracker()
+    RangeArguments range;
     std::optional<QString> paperSize; ///< `a4` or `letter`
     bool isForSpreadsheet = false;
     bool omitsNotes = false;
@@ -85,14 +85,14 @@ Result<QByteArray> renderPdfReport(const ProfilePaths &paths, const QJsonObject 
 
 Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArguments &arguments)
 {
-    EntryFilter filter = arguments.filter;
-    TRY(checkDateRange(filter));
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     TRY_ASSIGN(const auto store, context.openStore(account.id));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const AccountSettings settings, store->settings());
     TRY_ASSIGN(const QList<RecordId> trackerIds, reportTrackerIds(trackers, arguments.exportedTrackers));
-    filter.dayStartHour = settings.dayStartHour;
+    TRY_ASSIGN(
+        const Present present,
+        context.present(*store, trackerIds.size() == 1 ? trackers.forId(trackerIds.first()) : Tracker()));
+    TRY_ASSIGN(EntryFilter filter, arguments.range.toFilter(present));
     qint64 count = 0;
     QJsonArray reported;
     for (const RecordId &id : trackerIds) {
@@ -118,22 +118,20 @@ Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArgumen
 Result<ExportScope> makeExportScope(const CommandContext &context, const ExportArguments &arguments,
                                     AccountId account)
 {
-    EntryFilter filter = arguments.filter;
-    TRY(checkDateRange(filter));
     const QStringList &names = arguments.exportedTrackers;
     if (names.size() > 1)
         return Error{ErrorKind::InvalidArgument,
                      u"Only a PDF file can have several --tracker options. Export one tracker at a time."_s};
-    if (names.isEmpty() && filter == EntryFilter())
+    if (names.isEmpty() && arguments.range.isEmpty())
         return ExportScope();
     TRY_ASSIGN(const auto store, context.openStore(account));
-    TRY_ASSIGN(const AccountSettings settings, store->settings());
-    filter.dayStartHour = settings.dayStartHour;
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    if (!names.isEmpty()) {
-        TRY_ASSIGN(const Tracker tracker, findTracker(trackers, names.first()));
+    TRY_ASSIGN(const Tracker tracker,
+               names.isEmpty() ? Result(Tracker()) : findTracker(trackers, names.first()));
+    TRY_ASSIGN(const Present present, context.present(*store, tracker));
+    TRY_ASSIGN(EntryFilter filter, arguments.range.toFilter(present));
+    if (!names.isEmpty())
         filter.trackerId = tracker.id;
-    }
     return ExportScope{filter, {.direction = Qt::AscendingOrder}};
 }
 
@@ -176,19 +174,19 @@ Result<ExitCode> runExport(const CommandContext &context, const ExportArguments 
 
 void addExportCommand(Command parent)
 {
-    const Command command =
-        parent.addCommand("export", "Export entries to a CSV, JSON or PDF file",
-                          {"entries.json", "march.pdf --tracker Weight --from 2026-03-01 --to 2026-03-31",
-                           "- | gzip > entries.csv.gz"},
-                          "The format is JSON if FILE ends in .json, or if FILE is - and --json is given.\n"
-                          "If FILE ends in .pdf, it is a report, and --tracker can be repeated.\n"
-                          "Otherwise it is CSV.");
+    const Command command = parent.addCommand(
+        "export", "Export entries to a CSV, JSON or PDF file",
+        {"entries.json", "march.pdf --tracker Weight --period 2026-03", "- | gzip > entries.csv.gz"},
+        "The format is JSON if FILE ends in .json, or if FILE is - and --json is given.\n"
+        "If FILE ends in .pdf, it is a report, and --tracker can be repeated.\n"
+        "Otherwise it is CSV.\n" +
+            std::string(DateArgument::help));
     ExportArguments &arguments = command.setHandler(runExport);
     command.addOption("FILE", "", "A new file, or - for standard output", arguments.path, parseNonEmpty)
         .required();
-    command.addListOption("--tracker", "NAME", "Only entries of this tracker", arguments.exportedTrackers,
+    command.addListOption("--tracker", "TRACKER", "Only entries of this tracker", arguments.exportedTrackers,
                           parseText);
-    addRangeOptions(command, arguments.filter);
+    addRangeOptions(command, arguments.range);
     command.addFlag("--spreadsheet", "One CSV column per field, in regional format",
                     arguments.isForSpreadsheet);
     command.addChoiceOption("--paper", "SIZE", "Paper size of a PDF report", arguments.paperSize,

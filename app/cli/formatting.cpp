@@ -229,7 +229,20 @@ QJsonValue metricValueJson(const Metric &metric)
     return counts;
 }
 
-QLatin1StringView reasonName(RevisionReason reason)
+QLatin1StringView differenceName(RecordDifference::Kind kind)
+{
+    switch (kind) {
+    case RecordDifference::Kind::MissingOnServer: return "missing_on_server"_L1;
+    case RecordDifference::Kind::DifferentContent: return "different_content"_L1;
+    case RecordDifference::Kind::MissingLocally: return "missing_locally"_L1;
+    case RecordDifference::Kind::NotDownloaded: return "not_downloaded"_L1;
+    }
+    return {};
+}
+
+} // namespace
+
+QLatin1StringView revisionReasonName(RevisionReason reason)
 {
     switch (reason) {
     case RevisionReason::Edited: return "edited"_L1;
@@ -243,19 +256,6 @@ QLatin1StringView reasonName(RevisionReason reason)
     }
     return {};
 }
-
-QLatin1StringView differenceName(RecordDifference::Kind kind)
-{
-    switch (kind) {
-    case RecordDifference::Kind::MissingOnServer: return "missing_on_server"_L1;
-    case RecordDifference::Kind::DifferentContent: return "different_content"_L1;
-    case RecordDifference::Kind::MissingLocally: return "missing_locally"_L1;
-    case RecordDifference::Kind::NotDownloaded: return "not_downloaded"_L1;
-    }
-    return {};
-}
-
-} // namespace
 
 QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers)
 {
@@ -407,39 +407,12 @@ QString toText(const Tracker &tracker)
     return lines.join("\n  "_L1) + u'\n';
 }
 
-QString toText(const Tracker &tracker, const EntryFields &entry)
-{
-    QString text;
-    for (const TrackerField &field : tracker.fields) {
-        const auto addLine = [&](const std::optional<Quantity> &value, QLatin1StringView remark) {
-            if (value)
-                text += toSingleLine(u"  %1%2: %3"_s.arg(tracker.uniqueNameOf(field), remark,
-                                                         formatQuantity(field, *value, QLocale::c()))) +
-                        u'\n';
-        };
-        addLine(entry.value(field.key), field.isHidden ? " (removed field)"_L1 : ""_L1);
-        addLine(entry.replacedReading(field.key), " (old meter)"_L1);
-    }
-    return text;
-}
-
 QJsonObject toJson(const DueItem &item, const TrackerList &trackers)
 {
     QJsonObject object = toJson(entryCollection(), Fields(item.entry));
     object[u"tracker"_s] = trackers.forId(item.entry.trackerId).name;
     object[u"similar"_s] = item.similar ? toJson(item.similar->toRecord(), trackers) : QJsonValue();
     return object;
-}
-
-QString toText(const DueItem &item, const TrackerList &trackers)
-{
-    const Occurrence occurrence = item.occurrence();
-    QString text = u"%1  %2  %3\n"_s.arg(occurrence.ruleId.toString(), occurrence.period.leftJustified(10),
-                                         formatFields(entryCollection(), item.entry, trackers));
-    if (item.similar)
-        text +=
-            u"  similar entry: %1\n"_s.arg(formatFields(entryCollection(), item.similar->fields, trackers));
-    return text;
 }
 
 QJsonObject toJson(const AccountSettings &settings)
@@ -606,7 +579,7 @@ QString toLine(const Credential &credential)
 QJsonObject toJson(const Collection &collection, const Revision &revision)
 {
     QJsonObject object = toJson(collection, revision.fields);
-    object[u"reason"_s] = reasonName(revision.reason);
+    object[u"reason"_s] = revisionReasonName(revision.reason);
     object[u"replacedAt"_s] = formatInstant(revision.replacedAt);
     object[u"version"_s] = toJsonOrNull(revision.version);
     return object;
@@ -615,7 +588,7 @@ QJsonObject toJson(const Collection &collection, const Revision &revision)
 QString toLine(const Collection &collection, const Revision &revision, const TrackerList &trackers)
 {
     return u"%1  %2  %3\n"_s.arg(formatInstant(revision.replacedAt).leftJustified(24),
-                                 QString(reasonName(revision.reason)).leftJustified(17),
+                                 QString(revisionReasonName(revision.reason)).leftJustified(17),
                                  formatFields(collection, revision.fields, trackers));
 }
 

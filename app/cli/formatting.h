@@ -43,10 +43,7 @@ QString toLine(const Collection &collection, const Revision &revision, const Tra
 QString toLine(const FaultHit &hit);
 QString toLine(const Credential &credential);
 QString toText(const Tracker &tracker);
-QString toText(const DueItem &item, const TrackerList &trackers);
 QString toText(const AccountSettings &settings);
-/// Lists the values of \p entry with the names and units of their fields, including hidden fields.
-QString toText(const Tracker &tracker, const EntryFields &entry);
 QString toText(const RecordConflict &conflict, const TrackerList &trackers);
 QString toText(const ServerComparison &comparison, const TrackerList &trackers);
 QString toText(const QList<InvalidRecord> &records); ///< empty if there are no records
@@ -55,6 +52,7 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
 /// Describes the \p fields of any record on one line, without a line feed.
 QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers);
+QLatin1StringView revisionReasonName(RevisionReason reason); ///< as in the JSON output
 /// Returns the English name of \p day in lowercase. Monday is 1.
 QString weekdayName(int day);
 /// Returns \p instant in RFC 3339 format, in UTC.

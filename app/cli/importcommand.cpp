@@ -356,9 +356,9 @@ Result<void> checkTrackerNames(const CommandContext &context, const ImportOption
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY(resolveTracker(trackers, options.tracker.trimmed()));
+    TRY(checkIsUnambiguous(trackers, options.tracker.trimmed()));
     for (const QString &name : options.trackers)
-        TRY(resolveTracker(trackers, name.trimmed()));
+        TRY(checkIsUnambiguous(trackers, name.trimmed()));
     return {};
 }
 

@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 #include <QFile>
 #include <QTimer>
+#include <QTranslator>
 
 using namespace daybook;
 
@@ -18,7 +19,10 @@ namespace {
 void addAllCommands(Command program)
 {
     program.beginSection("Entry commands");
+    addTodayCommand(program);
     addEntryCommands(program);
+    addListCommand(program);
+    addInspectionCommands(program);
     program.beginSection("Tracker commands");
     addTrackerCommands(program);
     addRecurringCommands(program);
@@ -38,6 +42,8 @@ void addAllCommands(Command program)
     addConvertCommand(program);
     program.beginSection("Diagnostic commands");
     addDiagnosticCommands(program);
+    program.beginSection("Other commands");
+    addCompletionCommand(program);
 }
 
 /// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
@@ -70,8 +76,10 @@ void warnAboutUnfinishedMove(const CommandContext &context)
 
 Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
 {
+    const QStringList words = QCoreApplication::arguments().mid(1);
+    const auto completion = completionInvocation(addAllCommands, words);
     TRY_ASSIGN(const Invocation invocation,
-               parseCommandLine(addAllCommands, QCoreApplication::arguments().mid(1), console));
+               completion ? Result(*completion) : parseCommandLine(addAllCommands, words, console));
     for (int i = 1; i < argc; ++i) {
         if (!isDecodableArgument(argv[i]))
             return Error{ErrorKind::InvalidArgument, u"Argument %1 is not valid UTF-8."_s.arg(i)};
@@ -86,7 +94,7 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     AccountManager accounts(paths.database(), options);
     AccountManagement management(accounts);
     const CommandContext context{paths, accounts, management, console, clock};
-    if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
+    if (invocation.kind != CommandKind::WithoutHousekeeping)
         resumeRemovalsBeforeCommand(context);
     const auto result = invocation.run(context);
     if (awaitsConversion(paths))
@@ -95,7 +103,7 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     TRY_ASSIGN(const ExitCode code, result);
     if (invocation.kind == CommandKind::ChangesEntries)
         runMaintenance(context, code);
-    if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
+    if (invocation.kind != CommandKind::WithoutHousekeeping)
         warnAboutUnfinishedMove(context);
     return code;
 }
@@ -109,6 +117,11 @@ int main(int argc, char **argv)
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(u"daybook-cli"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
+
+    // The texts are English, but their plural forms need a translation.
+    QTranslator plurals;
+    if (plurals.load(u":/daybook/translations/daybook_en.qm"_s))
+        QCoreApplication::installTranslator(&plurals);
 
     // Run inside exec(), which processes outstanding deleteLater() calls before it returns.
     QTimer::singleShot(0, &application, [&] {

@@ -1,11 +1,14 @@
 // The commands for the rules of recurring entries, and for the items that they make due.
 
 #include "app/cli/commands.h"
+#include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/suggestion.h"
 #include "models/store/dueitems.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
+#include "sync/internal/textsearch.h"
 
 namespace daybook {
 
@@ -17,10 +20,10 @@ struct RecurringArguments
 {
     QString tracker;
     QString rule; ///< see findRule(); empty for a new rule
-    std::optional<QString> values;
+    QStringList valueWords;
     std::optional<Schedule> schedule;
-    QDate from;
-    std::optional<QDate> until;
+    DateArgument from;
+    DateArgument until;
     std::optional<QString> label;
     std::optional<QString> note;
     QStringList units;
@@ -47,7 +50,7 @@ void printRules(const CommandContext &context, const QList<TrackerRule> &rules, 
             const QString next = from.toString(Qt::ISODate);
             const bool isFirst = described.isEmpty();
             const QString heading =
-                isFirst ? u"%1  %2"_s.arg(rule.id.toString(), tracker.title()) : u"  then"_s;
+                isFirst ? u"%1  %2"_s.arg(shortId(rule.id), tracker.title()) : u"  then"_s;
             const QLatin1StringView datePrefix = isFirst ? "next="_L1 : "from="_L1;
             const QString date = next.isEmpty() ? u"[ended]"_s : datePrefix + next;
             QStringList parts{heading, values, "on="_L1 + schedule.toString(), date, entry.label, entry.note};
@@ -81,7 +84,7 @@ QList<TrackerRule> listedRules(const TrackerList &trackers)
 /// Returns true if \p name is the note of \p rule, or at least the last four characters of its id.
 bool isRuleName(const QString &name, const Recurrence &rule)
 {
-    return rule.terms.last().entry.note == name ||
+    return foldCase(rule.terms.last().entry.note) == foldCase(name) ||
            (name.size() >= 4 && rule.id.toString().endsWith(name, Qt::CaseInsensitive));
 }
 
@@ -96,16 +99,30 @@ QList<TrackerRule> runningRules(QList<TrackerRule> rules, QDate today)
 /// Returns the rule \p name; see isRuleName(). A running rule takes precedence over one that has ended.
 Result<TrackerRule> findRule(const TrackerList &trackers, const QString &name, QDate today)
 {
-    QList<TrackerRule> rules = listedRules(trackers);
-    rules.removeIf([&name](const TrackerRule &listed) { return !isRuleName(name, listed.rule); });
-    if (rules.size() > 1)
-        rules = runningRules(rules, today);
-    if (rules.size() != 1)
+    QList<TrackerRule> rules;
+    QStringList notes;
+    for (const QList<TrackerRule> all = listedRules(trackers); const TrackerRule &listed : all) {
+        notes += listed.rule.terms.last().entry.note;
+        if (isRuleName(name, listed.rule))
+            rules += listed;
+    }
+    if (const auto running = runningRules(rules, today); !running.isEmpty())
+        rules = running;
+    if (rules.size() == 1)
+        return rules.first();
+    if (rules.isEmpty())
         return Error{
             ErrorKind::NotFound,
-            u"'%1' is not the id or the note of exactly one rule. Run 'daybook-cli recurring list' to see the ids."_s
-                .arg(name)};
-    return rules.first();
+            u"No rule has the note or the id '%1'.%2 Run 'daybook-cli recurring list' to see the rules."_s
+                .arg(name, suggestion(name, notes))};
+    QStringList candidates;
+    for (const auto &[tracker, rule] : std::as_const(rules))
+        candidates += u"%1 for %2 in %3"_s.arg(
+            shortId(rule.id), describeValues(tracker, rule.terms.last().entry), tracker.title());
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"'%1' matches several rules. Use one of these ids: %2."_s.arg(name, candidates.join("; "_L1)),
+        u"AMBIGUOUS_ID"_s};
 }
 
 /// Adds a rule, or changes the rule that \p arguments names.
@@ -124,15 +141,18 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         term = edited.rule.editableTerm(today);
     }
     TRY_ASSIGN(const Tracker input, withInputUnits(edited.tracker, arguments.units));
-    if (arguments.values)
-        TRY(assignValues(input, *arguments.values, term.entry.values));
+    TRY(assignValueWords(input, arguments.valueWords, term.entry.values));
+    TRY_ASSIGN(const Present present, context.present(*store, edited.tracker));
     term.entry.label = arguments.label.value_or(term.entry.label);
     term.entry.note = arguments.note.value_or(term.entry.note);
-    if (arguments.from.isValid())
-        term.from = arguments.from;
+    if (!arguments.from.isNull())
+        term.from = arguments.from.days(present).from;
     term.schedule = arguments.schedule.value_or(term.schedule);
     edited.rule.setTerm(term, today);
-    edited.rule.until = arguments.ends ? today : arguments.until.value_or(edited.rule.until);
+    if (arguments.ends)
+        edited.rule.until = today;
+    else if (!arguments.until.isNull())
+        edited.rule.until = arguments.until.days(present).to;
     TRY(store->saveRecurrence(edited.tracker, edited.rule));
     context.notifyDataChanged();
     printRules(context, {edited}, today);
@@ -153,14 +173,14 @@ enum class RuleCommand { Add, Edit };
 void addRuleOptions(Command command, RecurringArguments &arguments, RuleCommand kind)
 {
     const bool isNew = kind == RuleCommand::Add;
-    command.addOption("VALUE", "", "The values, as for 'add'", arguments.values).required(isNew);
+    command.addRemainingWords("VALUE", "The values, as for 'add'", arguments.valueWords).required(isNew);
     command.addOption("--on", "DAYS", "The days of the entries", arguments.schedule, parseSchedule)
         .required(isNew);
     const char *fromHelp = "The first day of the change (default: the next entry)";
     if (isNew)
         fromHelp = "The first day (default: today)";
-    command.addOption("--from", "DATE", fromHelp, arguments.from, parseDate);
-    command.addOption("--until", "DATE", "The last day", arguments.until, parseDate);
+    addDateOption(command, "--from", fromHelp, arguments.from);
+    addDateOption(command, "--until", "The last day", arguments.until);
     command.addOption("--label", "TEXT", "The label of the entries", arguments.label);
     command.addOption("--note", "TEXT", "The note of the entries", arguments.note);
     addUnitOption(command, arguments.units);
@@ -173,7 +193,7 @@ struct DueArguments
     QString rule; ///< see isRuleName()
     QString period;
     bool all = false; ///< otherwise exactly one item must match
-    QString values;
+    QStringList valueWords;
     bool ignoresSimilar = false;
 };
 
@@ -203,11 +223,16 @@ Result<QList<DueItem>> selectDueItems(const EntryStore &store, const TrackerList
     if (!arguments.all && items.isEmpty())
         return Error{ErrorKind::NotFound,
                      u"No such item is due. Run 'daybook-cli due list' to see the items."_s};
-    if (!arguments.all && items.size() > 1)
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"%1 items are due. Add --all, or use an id and a --period from 'daybook-cli due list'."_s.arg(
-                items.size())};
+    if (!arguments.all && items.size() > 1) {
+        QStringList candidates;
+        for (const DueItem &item : items.mid(0, 10))
+            candidates +=
+                u"'%1 --period %2' for %3"_s.arg(shortId(item.occurrence().ruleId), item.occurrence().period,
+                                                 describeEntry(item.entry, trackers));
+        return Error{ErrorKind::InvalidArgument,
+                     u"%1 items are due. Add --all, or select one: %2."_s.arg(QString::number(items.size()),
+                                                                              candidates.join("; "_L1))};
+    }
     std::stable_sort(items.begin(), items.end(),
                      [](const DueItem &a, const DueItem &b) { return a.day() < b.day(); });
     return items;
@@ -219,12 +244,11 @@ Result<ExitCode> runDueList(const CommandContext &context, const DueArguments &a
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
     QJsonArray array;
-    QString text;
-    for (const DueItem &item : items) {
+    for (const DueItem &item : items)
         array.append(toJson(item, trackers));
-        text += toText(item, trackers);
-    }
-    context.console.printResult({{u"due"_s, array}}, text);
+    context.console.printResult({{u"due"_s, array}}, dueItemTable(items, trackers));
+    if (items.isEmpty())
+        context.console.printHint(u"No recurring entry is due."_s);
     return ExitCode::Success;
 }
 
@@ -235,16 +259,16 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
     QList<CheckedEntry> entries;
     QJsonArray omitted;
-    QString omittedText;
+    QList<DueItem> omittedItems;
     for (const DueItem &item : items) {
         if (item.similar && !arguments.ignoresSimilar) {
             omitted.append(toJson(item, trackers));
-            omittedText += toText(item, trackers);
+            omittedItems += item;
             continue;
         }
         const Tracker tracker = trackers.forId(item.entry.trackerId);
         EntryFields draft = item.entry;
-        TRY(assignValues(tracker, arguments.values, draft.values));
+        TRY(assignValueWords(tracker, arguments.valueWords, draft.values));
         const auto entry = checkEntry(draft, tracker);
         if (!entry)
             return Error{
@@ -256,8 +280,10 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
     TRY(store->addEntries(entries));
     context.notifyDataChanged();
     QString text = u"Added %1.\n"_s.arg(formatEntryCount(entries.size()));
+    if (entries.size() == 1)
+        text = u"Added 1 entry: %1.\n"_s.arg(describeEntry(entries.first().fields(), trackers));
     if (!omitted.isEmpty())
-        text += "Left out:\n"_L1 + omittedText;
+        text += "Left out:\n"_L1 + dueItemTable(omittedItems, trackers);
     context.console.printResult({{u"added"_s, entries.size()}, {u"omitted"_s, omitted}}, text);
     if (omitted.isEmpty())
         return ExitCode::Success;
@@ -315,11 +341,11 @@ void addDueCommands(Command parent)
     addTrackerOption(list, "Only items of this tracker", listed.tracker);
 
     const Command add =
-        due.addCommand("add", "Add the entries of due items", {"--all", "Rent --period 2026-05 --value 880"},
+        due.addCommand("add", "Add the entries of due items", {"--all", "Rent 880 --period 2026-05"},
                        "An item is left out if a similar entry exists.");
     DueArguments &added = add.setHandler(runDueAdd, CommandKind::ChangesEntries);
     const Option all = addDueSelection(add, added);
-    add.addOption("--value", "VALUE", "Other values, as for 'edit'", added.values).excludes(all);
+    add.addRemainingWords("VALUE", "Other values, as for 'edit'", added.valueWords).excludes(all);
     add.addFlag("--confirm", "Add the item although a similar entry exists", added.ignoresSimilar)
         .excludes(all);
 
@@ -342,7 +368,7 @@ void addRecurringCommands(Command parent)
     const Command add =
         recurring.addCommand("add", "Add a rule", {"Expenses 900 --on 1 --note Rent"}, daysHelp);
     RecurringArguments &added = add.setHandler(runRecurringSave);
-    add.addOption("NAME", "", "The name of the tracker", added.tracker).required();
+    addTrackerArgument(add, added.tracker);
     addRuleOptions(add, added, RuleCommand::Add);
 
     recurring.addCommand("list", "List the rules that have not ended", {"--json"})

@@ -12,12 +12,13 @@ namespace {
 
 /// Saves the settings that \p change makes to the tracker \p name, and prints the tracker.
 Result<ExitCode> changeSettings(const CommandContext &context, const QString &name,
-                                const std::function<Result<void>(Tracker &)> &change)
+                                const std::function<Result<void>(Tracker &, const Present &)> &change)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(Tracker edited, findTracker(trackers, name));
-    TRY(change(edited));
+    TRY_ASSIGN(const Present present, context.present(*store, edited));
+    TRY(change(edited, present));
     TRY(store->saveTracker(edited));
     context.notifyDataChanged();
     context.console.printResult(toJson(edited), toText(edited));
@@ -35,7 +36,7 @@ struct PriceArguments
 {
     QString tracker;
     std::optional<Rational> price; ///< empty to remove the tariff
-    QDate from;
+    DateArgument from;
     std::optional<Rational> standingCharge;
     std::optional<Rational> kilowattHours;
     std::optional<PeriodUnit> period;
@@ -47,9 +48,9 @@ struct PriceArguments
 };
 
 /// Adds \p price to the tariffs of \p field, or corrects one of them.
-Result<void> setPrice(TrackerField &field, const Rational &price, const PriceArguments &arguments)
+Result<void> setPrice(TrackerField &field, const Rational &price, QDate from, const PriceArguments &arguments)
 {
-    if (!field.tariffs.isEmpty() && arguments.from.isNull() && !arguments.corrects)
+    if (!field.tariffs.isEmpty() && from.isNull() && !arguments.corrects)
         return Error{
             ErrorKind::InvalidArgument,
             u"The meter has a price already. Add --from DATE if it has changed, or --correct if it was wrong."_s};
@@ -59,13 +60,12 @@ Result<void> setPrice(TrackerField &field, const Rational &price, const PriceArg
                      u"Name the unit to which the price applies, as in --unit %1."_s.arg(field.displayUnit()),
                      u"UNIT_REQUIRED"_s};
 
-    Tariff tariff{.from = arguments.from, .currency = QLocale().currencySymbol(QLocale::CurrencyIsoCode)};
+    Tariff tariff{.from = from, .currency = QLocale().currencySymbol(QLocale::CurrencyIsoCode)};
     if (!field.tariffs.isEmpty()) {
-        const Tariff *previous =
-            arguments.from.isNull() ? &field.tariffs.constLast() : settingOn(field.tariffs, arguments.from);
+        const Tariff *previous = from.isNull() ? &field.tariffs.constLast() : settingOn(field.tariffs, from);
         tariff = previous ? *previous : field.tariffs.constFirst();
         if (!arguments.corrects)
-            tariff.from = arguments.from;
+            tariff.from = from;
     }
     tariff.price = price;
     tariff.unit = arguments.unit.value_or(field.displayUnit());
@@ -81,44 +81,49 @@ Result<void> setPrice(TrackerField &field, const Rational &price, const PriceArg
 
 Result<ExitCode> runPrice(const CommandContext &context, const PriceArguments &arguments)
 {
-    return changeSettings(context, arguments.tracker, [&arguments](Tracker &tracker) -> Result<void> {
-        TRY_ASSIGN(const QString key,
-                   arguments.field.isEmpty() ? Result(QString()) : findFieldKey(tracker, arguments.field));
-        const auto field = std::ranges::find_if(tracker.fields, [&](const TrackerField &other) {
-            return !other.isHidden && tracker.aggregationOf(other) == TrackerKind::Meter &&
-                   (key.isEmpty() || other.key == key);
-        });
-        if (field == tracker.fields.end())
-            return Error{ErrorKind::InvalidArgument,
-                         u"Only a meter has prices. Choose another tracker or field."_s};
-        if (arguments.removes == arguments.price.has_value())
-            return Error{ErrorKind::InvalidArgument, u"Give either a PRICE or --remove."_s};
+    return changeSettings(
+        context, arguments.tracker, [&arguments](Tracker &tracker, const Present &present) -> Result<void> {
+            const QDate from = arguments.from.days(present).from;
+            TRY_ASSIGN(const QString key, arguments.field.isEmpty() ? Result(QString())
+                                                                    : findFieldKey(tracker, arguments.field));
+            const auto field = std::ranges::find_if(tracker.fields, [&](const TrackerField &other) {
+                return !other.isHidden && tracker.aggregationOf(other) == TrackerKind::Meter &&
+                       (key.isEmpty() || other.key == key);
+            });
+            if (field == tracker.fields.end())
+                return Error{ErrorKind::InvalidArgument,
+                             u"Only a meter has prices. Choose another tracker or field."_s};
+            if (arguments.removes == arguments.price.has_value())
+                return Error{ErrorKind::InvalidArgument, u"Give either a PRICE or --remove."_s};
 
-        if (arguments.price)
-            return setPrice(*field, *arguments.price, arguments);
-        if (field->tariffs.removeIf([&](const Tariff &other) { return other.from == arguments.from; }) == 0)
-            return Error{ErrorKind::NotFound,
-                         u"No price starts on that day. Run 'daybook-cli tracker list' to see the prices."_s};
-        return {};
-    });
+            if (arguments.price)
+                return setPrice(*field, *arguments.price, from, arguments);
+            if (field->tariffs.removeIf([&](const Tariff &other) { return other.from == from; }) == 0)
+                return Error{
+                    ErrorKind::NotFound,
+                    u"No price starts on that day. Run 'daybook-cli tracker list' to see the prices."_s};
+            return {};
+        });
 }
 
 struct SkipArguments
 {
     QString tracker;
-    QDate day;
+    DateArgument day;
     bool removes = false;
 };
 
 Result<ExitCode> runSkip(const CommandContext &context, const SkipArguments &arguments)
 {
-    return changeSettings(context, arguments.tracker, [&arguments](Tracker &tracker) -> Result<void> {
-        if (arguments.removes)
-            tracker.skippedDays -= arguments.day;
-        else
-            tracker.skippedDays += arguments.day;
-        return {};
-    });
+    return changeSettings(context, arguments.tracker,
+                          [&arguments](Tracker &tracker, const Present &present) -> Result<void> {
+                              const QDate day = arguments.day.days(present).from;
+                              if (arguments.removes)
+                                  tracker.skippedDays -= day;
+                              else
+                                  tracker.skippedDays += day;
+                              return {};
+                          });
 }
 
 } // namespace
@@ -132,9 +137,9 @@ void addTrackerSettingCommands(Command tracker)
         "--from or --correct. The standing charge and the currency default to those of\n"
         "the previous price.");
     PriceArguments &prices = price.setHandler(runPrice);
-    price.addOption("NAME", "", "The name of the tracker", prices.tracker).required();
+    addTrackerArgument(price, prices.tracker);
     price.addOption("PRICE", "", "The price, with up to 6 decimals", prices.price, parsePrice);
-    price.addOption("--from", "DATE", "The first day of the price", prices.from, parseDate);
+    addDateOption(price, "--from", "The first day of the price", prices.from);
     price.addFlag("--correct", "Replace the latest price, or the price on the --from day", prices.corrects);
     price.addOption("--unit", "UNIT", "The unit that costs PRICE (default: that of the field)", prices.unit,
                     parseUnit);
@@ -148,10 +153,11 @@ void addTrackerSettingCommands(Command tracker)
     price.addFlag("--remove", "Remove the price that starts on that day", prices.removes);
 
     const Command skip =
-        tracker.addCommand("skip", "Skip a day, so that it breaks no streak", {"Gym 2026-05-01"});
+        tracker.addCommand("skip", "Skip a day, so that it breaks no streak", {"Gym yesterday"});
     SkipArguments &skips = skip.setHandler(runSkip);
-    skip.addOption("NAME", "", "The name of the tracker", skips.tracker).required();
-    skip.addOption("DATE", "", "The day", skips.day, parseDate).required();
+    addTrackerArgument(skip, skips.tracker);
+    skip.addOption("DATE", "", "The day, such as 2026-05-01 or yesterday", skips.day, DateArgument::parseDay)
+        .required();
     skip.addFlag("--remove", "Count the day again", skips.removes);
 }
 

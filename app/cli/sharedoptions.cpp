@@ -9,13 +9,6 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-Result<QDate> parseDate(const QString &text)
-{
-    if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"); date.isValid())
-        return date;
-    return expectedError(u"a date such as 2026-05-01"_s, text);
-}
-
 bool isBareNumber(const QString &text)
 {
     return std::ranges::all_of(
@@ -57,9 +50,15 @@ Result<Quantity> parseValueArgument(const TrackerField &field, const QString &te
                      u"UNIT_REQUIRED"_s};
     if (value || field.type == FieldType::CheckMark || field.type == FieldType::Rating)
         return value;
-    if (const QStringList units = field.convertibleUnits();
-        !units.isEmpty() && !field.isDuration() && !text.isEmpty() && text.back().isLetter())
-        return expectedError(u"a number, optionally with one of the units "_s + units.join(", "_L1), text);
+    if (!field.isDuration() && !text.isEmpty() && text.back().isLetter()) {
+        const QStringList units = field.convertibleUnits();
+        Error error = expectedError(units.isEmpty() ? u"a number"_s
+                                                    : u"a number, optionally with one of the units "_s +
+                                                          units.join(", "_L1),
+                                    text);
+        error.detail += ". For text, use --note or --label."_L1;
+        return error;
+    }
     if (field.isDuration())
         return expectedError(u"a duration such as 7:30 or 7.25h"_s, text);
     // Decimal's own message writes the limit with commas.
@@ -76,8 +75,8 @@ Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValu
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidArgument,
-            u"%1 values were given, but the tracker takes at most %2. Check --tracker, or define the "
-            "fields with 'daybook-cli tracker'."_s.arg(texts.size())
+            u"%1 values were given, but the tracker takes at most %2. Run 'daybook-cli tracker list' to see its fields."_s
+                .arg(texts.size())
                 .arg(fields.size())};
     for (qsizetype i = 0; i < texts.size(); ++i) {
         if (texts[i] == "-"_L1) {
@@ -87,6 +86,13 @@ Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValu
         }
     }
     return {};
+}
+
+Result<void> assignValueWords(const Tracker &tracker, const QStringList &words, EntryValues &values)
+{
+    if (std::ranges::any_of(words, [](const QString &word) { return word.trimmed().isEmpty(); }))
+        return Error{ErrorKind::InvalidArgument, u"VALUE must be a number, but it is empty."_s};
+    return assignValues(tracker, words.join(u' '), values);
 }
 
 Result<QString> parseUnit(const QString &text)
@@ -119,18 +125,38 @@ void addUnitOption(Command command, QStringList &units)
     command.addListOption("--unit", "UNIT", "The unit of bare numbers", units, parseUnit);
 }
 
-void addRangeOptions(Command command, EntryFilter &filter)
+Option addDateOption(Command command, const char *name, const std::string &help, DateArgument &date)
 {
-    command.addOption("--from", "DATE", "Only entries on or after this date", filter.from, parseDate);
-    command.addOption("--to", "DATE", "Only entries on or before this date", filter.to, parseDate);
+    return command.addOption(name, "DATE", help, date, DateArgument::parse)
+        .offers({u"today"_s, u"yesterday"_s, u"this week"_s, u"last week"_s, u"this month"_s, u"last month"_s,
+                 u"this year"_s, u"last year"_s});
 }
 
-Result<void> checkDateRange(const EntryFilter &filter)
+Result<DateRange> RangeArguments::days(const Present &present) const
 {
-    if (filter.to.isValid() && filter.from > filter.to)
+    if (!period.isNull())
+        return period.days(present);
+    const DateRange range{from.days(present).from, to.days(present).to};
+    if (range.to.isValid() && range.from > range.to)
         return Error{ErrorKind::InvalidArgument,
                      u"The --from date is after the --to date. Swap the dates."_s};
-    return {};
+    return range;
+}
+
+Result<EntryFilter> RangeArguments::toFilter(const Present &present) const
+{
+    TRY_ASSIGN(const DateRange range, days(present));
+    EntryFilter filter{.from = range.from, .to = range.to};
+    filter.dayStartHour = present.calendar.dayStartHour();
+    return filter;
+}
+
+void addRangeOptions(Command command, RangeArguments &range)
+{
+    const Option period =
+        addDateOption(command, "--period", "Only entries of this day or period", range.period);
+    addDateOption(command, "--from", "Only entries on or after this date", range.from).excludes(period);
+    addDateOption(command, "--to", "Only entries on or before this date", range.to).excludes(period);
 }
 
 void addTimeoutOption(Command command, std::optional<int> &seconds)

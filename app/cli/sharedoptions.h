@@ -2,6 +2,7 @@
 
 #include "app/cli/commandline.h"
 #include "app/cli/console.h"
+#include "app/cli/dateargument.h"
 #include "app/profile/accountselector.h"
 #include "models/query/entryfilter.h"
 #include "models/tracker/tracker.h"
@@ -26,10 +27,12 @@ Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units);
 Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text);
 /// Assigns the splitValues() of \p text to the visible fields. An omitted value is kept, and `-` removes it.
 Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValues &values);
+/// Works like assignValues() for the \p words of the argument VALUE. Fails if a word is empty, as an unset
+/// shell variable is.
+Result<void> assignValueWords(const Tracker &tracker, const QStringList &words, EntryValues &values);
 
 /// Returns the canonicalUnit() of \p text. Fails and lists the codes if several currencies share that symbol.
 Result<QString> parseUnit(const QString &text);
-Result<QDate> parseDate(const QString &text);
 Result<Schedule> parseSchedule(const QString &text); ///< see Schedule::toString()
 Result<QString> parseServerOrigin(const QString &text);
 
@@ -37,7 +40,13 @@ Result<QString> parseServerOrigin(const QString &text);
 template<typename Target>
 void addTrackerOption(Command command, const char *help, Target &name)
 {
-    command.addOption("--tracker", "NAME", help, name, parseNonEmpty);
+    command.addOption("--tracker", "TRACKER", help, name, parseNonEmpty);
+}
+
+/// Adds the required argument TRACKER.
+inline void addTrackerArgument(Command command, QString &name)
+{
+    command.addOption("TRACKER", "", "The name of the tracker", name, parseNonEmpty).required();
 }
 
 /// Adds `--map`; see confirmMapping().
@@ -49,10 +58,24 @@ inline void addMapOption(Command command, QStringList &assignments)
 
 /// Adds `--unit`; see withInputUnits().
 void addUnitOption(Command command, QStringList &units);
-/// Adds `--from` and `--to`.
-void addRangeOptions(Command command, EntryFilter &filter);
-/// Fails with InvalidArgument if `--from` is after `--to`.
-Result<void> checkDateRange(const EntryFilter &filter);
+/// Adds an option whose value is a DATE.
+Option addDateOption(Command command, const char *name, const std::string &help, DateArgument &date);
+
+/// The days that `--from`, `--to` and `--period` select.
+struct RangeArguments
+{
+    DateArgument from;
+    DateArgument to;
+    DateArgument period;
+
+    bool isEmpty() const { return from.isNull() && to.isNull() && period.isNull(); }
+    /// Fails with InvalidArgument if `--from` is after `--to`. An omitted limit is null.
+    Result<DateRange> days(const Present &present) const;
+    /// Returns a filter for the entries of days().
+    Result<EntryFilter> toFilter(const Present &present) const;
+};
+
+void addRangeOptions(Command command, RangeArguments &range);
 /// Adds `--timeout` to a command that syncs.
 void addTimeoutOption(Command command, std::optional<int> &seconds);
 /// Adds `--username`, `--server` and `--account-id`.

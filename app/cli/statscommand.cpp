@@ -1,5 +1,7 @@
 #include "app/cli/commands.h"
+#include "app/cli/entrytext.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/table.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/trackerview.h"
@@ -173,22 +175,16 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
     return json;
 }
 
-/// Aligns the first column of \p rows to the left and the others to the right.
+/// Aligns the first column of \p rows to the left and the others to the right. The first row is the header.
 QString alignedTable(const QList<QStringList> &rows)
 {
-    QList<qsizetype> widths(rows.first().size());
-    for (const QStringList &row : rows) {
-        for (qsizetype column = 0; column < row.size(); ++column)
-            widths[column] = std::max(widths[column], row[column].size());
-    }
-    QString text;
-    for (const QStringList &row : rows) {
-        text += row.first().leftJustified(widths.first());
-        for (qsizetype column = 1; column < row.size(); ++column)
-            text += row[column].rightJustified(widths[column] + 2);
-        text += u'\n';
-    }
-    return text;
+    QList<Table::Column> columns;
+    for (const QString &title : rows.first())
+        columns.append({title, columns.isEmpty() ? Table::Layout::Left : Table::Layout::Right});
+    Table table(columns);
+    for (const QStringList &row : rows.mid(1))
+        table.addRow(row);
+    return table.toString();
 }
 
 /// Returns the table for the visible field at \p index.
@@ -255,15 +251,10 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     for (const LabelTotal &label : statistics.labels) {
         if (!label.hasBudget())
             continue;
-        // The command line loads no translation, so it has no plural forms.
-        const QString status = label.budget
-                                   ? labelBudgetText(firstField, label, QLocale::c())
-                                   : u"%1s within budget: %2 of %3"_s.arg(periodUnitName(label.budgetPeriod))
-                                         .arg(label.periodsInBudget.within)
-                                         .arg(label.periodsInBudget.total());
-        budgets += toSingleLine(u"%1  %2 (%3)"_s.arg(
-                       label.label, labelAmountText(firstField, label, QLocale::c()), status)) +
-                   u'\n';
+        budgets +=
+            toSingleLine(u"%1  %2 (%3)"_s.arg(label.label, labelAmountText(firstField, label, QLocale::c()),
+                                              labelBudgetText(firstField, label, QLocale::c()))) +
+            u'\n';
     }
     if (!budgets.isEmpty())
         sections.append(budgets);
@@ -290,7 +281,7 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
 struct StatsArguments
 {
     QString tracker;
-    EntryFilter filter; ///< only the dates
+    RangeArguments range;
     std::optional<PeriodUnit> bucketUnit;
     std::optional<int> lastDays;
     std::optional<QString> label;
@@ -331,17 +322,18 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
 
 Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &arguments)
 {
-    TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
     TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
-    Period period{{arguments.filter.from, arguments.filter.to}};
+    TRY_ASSIGN(const Present present, context.present(*store, tracker));
+    TRY_ASSIGN(const DateRange days, arguments.range.days(present));
+    Period period{days};
     if (arguments.lastDays && (period != Period() || *arguments.lastDays > FieldComparison::maxDays))
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"Use --last with at most %1 days, and without --from and --to."_s.arg(FieldComparison::maxDays)};
+        return Error{ErrorKind::InvalidArgument,
+                     u"Use --last with at most %1 days, and without --period, --from and --to."_s.arg(
+                         FieldComparison::maxDays)};
     if (arguments.lastDays)
         period = Period::lastDays(*arguments.lastDays, Calendar(settings).dayAt(context.clock.now()));
     if (!arguments.comparedTracker.isEmpty())
@@ -363,7 +355,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
                 problem = u"does not fit the others, and is left out"_s;
             context.console.printWarning(
                 u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
-                    .arg(reading.recordedAt.toString(), reading.id.toString(), problem));
+                    .arg(reading.recordedAt.toString(), shortId(reading.id), problem));
         }
         isSmall = statistics.overall.count <= ReadingQuery::maxExaminedEntries;
         for (const Omission &omission : statistics.omissions)
@@ -397,7 +389,7 @@ Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const Entry
     for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
         context.console.printWarning(toSingleLine(
             u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
-                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), entry.id.toString())));
+                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
     return {};
 }
 
@@ -405,11 +397,12 @@ void addStatsCommand(Command parent)
 {
     const Command command =
         parent.addCommand("stats", "Print the statistics of a tracker",
-                          {"Weight --last 90", "Sleep --compare Mood",
-                           "Electricity --from 2026-01-01 --to 2026-03-31 --by month --json"});
+                          {"Weight --last 90", "Sleep --compare Mood", "Expenses --period \"last month\"",
+                           "Electricity --period 2026 --by month --json"},
+                          DateArgument::help);
     StatsArguments &arguments = command.setHandler(runStats);
-    command.addOption("NAME", "", "The name of the tracker", arguments.tracker).required();
-    addRangeOptions(command, arguments.filter);
+    addTrackerArgument(command, arguments.tracker);
+    addRangeOptions(command, arguments.range);
     command.addChoiceOption("--by", "PERIOD", "One row per period", arguments.bucketUnit,
                             Choices<PeriodUnit>{{"day", PeriodUnit::Day},
                                                 {"week", PeriodUnit::Week},
@@ -419,10 +412,11 @@ void addStatsCommand(Command parent)
                       parsePositive);
     const Option label =
         command.addOption("--label", "TEXT", "Only entries with this label", arguments.label);
-    const Option compare = command
-                               .addOption("--compare", "NAME", "List the values by day with another tracker",
-                                          arguments.comparedTracker, parseNonEmpty)
-                               .excludes(label);
+    const Option compare =
+        command
+            .addOption("--compare", "TRACKER", "List the values by day with another tracker",
+                       arguments.comparedTracker, parseNonEmpty)
+            .excludes(label);
     command.addOption("--field", "NAME", "The field to compare (default: the first)", arguments.field)
         .needs(compare);
     command.addOption("--with-field", "NAME", "The field of the other tracker", arguments.comparedField)

@@ -1,4 +1,5 @@
 #include "app/cli/commands.h"
+#include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/profile/sampledata.h"
@@ -62,7 +63,7 @@ struct TrackerOptions
     bool keepsEntries = false; ///< in a unit that their field no longer accepts
     QList<Target> targets;
     QList<std::pair<QString, QString>> labelBudgets; ///< a label, and its budget or empty text
-    std::optional<QDate> targetStart;                ///< a null date means for all time
+    std::optional<DateArgument> targetStart;         ///< a null date means for all time
     std::optional<PeriodUnit> targetPeriod;
     std::optional<QString> defaultValue;             ///< empty text removes the default value
     std::optional<std::optional<Reminder>> reminder; ///< an empty inner value removes the reminder
@@ -73,18 +74,23 @@ struct TrackerOptions
     std::optional<QString> group;
     QStringList formulas;
     QString height;
-    QDate constantStart;
+    DateArgument constantStart;
     bool correctsConstants = false;
 };
+
+QStringList templateIds()
+{
+    QStringList ids;
+    for (const TrackerTemplate &candidate : trackerTemplates())
+        ids += candidate.id;
+    return ids;
+}
 
 Result<Tracker> parseTemplate(const QString &text)
 {
     if (const auto tracker = templateTracker(text))
         return *tracker;
-    QStringList ids;
-    for (const TrackerTemplate &candidate : trackerTemplates())
-        ids += candidate.id;
-    return expectedError(u"one of "_s + ids.join(", "_L1), text);
+    return expectedError(u"one of "_s + templateIds().join(", "_L1), text);
 }
 
 Result<TrackerOptions::Field> parseField(const QString &text)
@@ -120,9 +126,9 @@ Result<std::pair<QString, QString>> parseFieldKind(const QString &text)
     return expectedError(u"a field and a kind, such as Odometer=meter"_s, text);
 }
 
-Result<QDate> parseTargetStart(const QString &text)
+Result<DateArgument> parseTargetStart(const QString &text)
 {
-    return text == "always"_L1 ? QDate() : parseDate(text);
+    return text == "always"_L1 ? DateArgument() : DateArgument::parse(text);
 }
 
 Result<TrackerOptions::Target> parseTarget(const QString &text)
@@ -188,11 +194,6 @@ Result<QString> parseColor(const QString &text)
     if (colorPattern.match(text).hasMatch())
         return text.toLower();
     return expectedError(u"a color such as #2a78d6"_s, text);
-}
-
-void addTrackerName(Command command, QString &name)
-{
-    command.addOption("NAME", "", "The name of the tracker", name).required();
 }
 
 void addDefinitionOptions(Command command, TrackerOptions &options)
@@ -321,7 +322,7 @@ Result<std::optional<Quantity>> parseOptionalValue(const TrackerField &field, co
     return std::optional(value);
 }
 
-Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
+Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options, const Present &present)
 {
     for (const QString &formula : options.formulas) {
         TRY_ASSIGN(const TrackerOptions::Field option, parseField(formula.section(u'=', 0, 0)));
@@ -342,7 +343,8 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
             continue;
         }
         const CalculatedField before = *field;
-        TRY(Calculator::setFormula(tracker, before.key, text, QLocale::c(), options.constantStart));
+        TRY(Calculator::setFormula(tracker, before.key, text, QLocale::c(),
+                                   options.constantStart.days(present).from));
         const bool changesConstant =
             !before.constants.isEmpty() && tracker.calculatedField(before.key)->constants != before.constants;
         if (changesConstant && options.constantStart.isNull() && !options.correctsConstants)
@@ -357,14 +359,14 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
     return {};
 }
 
-Result<void> applyHeight(Tracker &tracker, const TrackerOptions &options, QDate today)
+Result<void> applyHeight(Tracker &tracker, const TrackerOptions &options, const Present &present, QDate today)
 {
     if (tracker.subject() != Subject::Weight)
         return invalidDefinition(u"Only a tracker of weight has a height. Omit --height."_s);
     SetupAnswers answers{{{SetupItem::Height, options.height}}, {SetupItem::Height}};
-    if (options.correctsConstants || options.constantStart.isValid())
+    if (options.correctsConstants || !options.constantStart.isNull())
         answers.corrections[SetupItem::Height] = options.correctsConstants;
-    const QDate start = options.constantStart.isValid() ? options.constantStart : today;
+    const QDate start = options.constantStart.isNull() ? today : options.constantStart.days(present).from;
     const SetupResult result = applySetup(tracker, answers, Calendar(), start, QLocale::c());
     if (result.problem && result.problem->kind == SetupProblem::ReplacesPast)
         return invalidDefinition(
@@ -375,7 +377,7 @@ Result<void> applyHeight(Tracker &tracker, const TrackerOptions &options, QDate 
     return {};
 }
 
-Result<void> applyGoal(Tracker &tracker, const QString &text, QDate today)
+Result<void> applyGoal(Tracker &tracker, const QString &text, const Present &present, QDate today)
 {
     TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, {}));
     if (!isAveraged(tracker.aggregationOf(*field)))
@@ -383,7 +385,11 @@ Result<void> applyGoal(Tracker &tracker, const QString &text, QDate today)
             u"Only a measurement has such a goal. For a total, use --target with a minimum."_s);
     TRY_ASSIGN(const auto value, parseOptionalValue(*field, text.section(u',', 0, 0)));
     const bool hasStart = text.contains(u',');
-    TRY_ASSIGN(const QDate start, hasStart ? parseDate(text.section(u',', 1)) : today);
+    QDate start = today;
+    if (hasStart) {
+        TRY_ASSIGN(const DateArgument date, DateArgument::parse(text.section(u',', 1)));
+        start = date.days(present).from;
+    }
     if (const auto current = field->goal(); hasStart && current && current->value == value)
         field->goals.removeLast(); // Only the start of the current goal changes.
     field->setGoal(value, start);
@@ -391,7 +397,8 @@ Result<void> applyGoal(Tracker &tracker, const QString &text, QDate today)
 }
 
 /// Returns \p tracker with the members that \p options sets. EntryStore::saveTracker() validates the result.
-Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &options, QDate today)
+Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &options, const Present &present,
+                                   QDate today)
 {
     TRY(applyFieldOptions(tracker, options));
     for (const TrackerOptions::Target &target : options.targets) {
@@ -413,10 +420,10 @@ Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &option
     tracker.monthStartDay = options.monthStartDay.value_or(tracker.monthStartDay);
     tracker.group = options.group.value_or(tracker.group);
     if (options.goal)
-        TRY(applyGoal(tracker, *options.goal, today));
+        TRY(applyGoal(tracker, *options.goal, present, today));
     if (!options.height.isEmpty())
-        TRY(applyHeight(tracker, options, today));
-    TRY(applyFormulas(tracker, options));
+        TRY(applyHeight(tracker, options, present, today));
+    TRY(applyFormulas(tracker, options, present));
     return tracker;
 }
 
@@ -456,18 +463,22 @@ Result<void> checkEntryUnits(const EntryStore &store, const Tracker &original, c
 }
 
 /// Saves \p tracker, which can be new, with the members that \p options sets.
-Result<void> saveWithOptions(EntryStore &store, const Tracker &tracker, const TrackerOptions &options)
+Result<void> saveWithOptions(const CommandContext &context, EntryStore &store, const Tracker &tracker,
+                             const TrackerOptions &options)
 {
-    TRY_ASSIGN(const AccountSettings settings, store.settings());
+    TRY_ASSIGN(const Present present, context.present(store, tracker));
+    const Calendar calendar(present.calendar.settings());
     TRY_ASSIGN(const QDate today, store.today());
-    TRY_ASSIGN(Tracker changed, withTrackerOptions(tracker, options, today));
-    const QDate budgetStart =
-        options.targetStart.value_or(labelBudgetStart(changed, Calendar(settings), today));
-    TRY(applyLabelBudgets(changed, options, budgetStart));
+    TRY_ASSIGN(Tracker changed, withTrackerOptions(tracker, options, present, today));
+    std::optional<QDate> targetStart;
+    if (options.targetStart)
+        targetStart = options.targetStart->days(present).from;
+    TRY(applyLabelBudgets(changed, options,
+                          targetStart.value_or(labelBudgetStart(changed, calendar, today))));
     if (!options.keepsEntries)
         TRY(checkEntryUnits(store, tracker, changed));
-    return store.saveTracker(changed, options.targetStart.value_or(
-                                          defaultTargetStart(tracker, changed, Calendar(settings), today)));
+    return store.saveTracker(changed,
+                             targetStart.value_or(defaultTargetStart(tracker, changed, calendar, today)));
 }
 
 /// Notifies the desktop application of a change, and prints the tracker \p id as it is stored now.
@@ -508,7 +519,8 @@ ExitCode reportSampleData(Console &console, qint64 trackerCount, qint64 entryCou
 
 Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptions &options)
 {
-    const QString name = options.name.trimmed();
+    const bool isNamedByTemplate = options.name.isEmpty() && options.templateDefinition;
+    const QString name = isNamedByTemplate ? options.templateDefinition->name : options.name.trimmed();
     if (name.isEmpty())
         return invalidDefinition(u"The name is required. Run 'daybook-cli tracker add --help' for usage."_s);
     TRY_ASSIGN(const auto store, context.openStore());
@@ -523,8 +535,11 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
     if (!options.templateDefinition && !options.fields.isEmpty())
         definition.fields.clear();
     const Tracker tracker = newTracker(definition, context.clock.now());
-    TRY(saveWithOptions(*store, tracker, options));
-    return reportTracker(context, *store, tracker.id);
+    TRY(saveWithOptions(context, *store, tracker, options));
+    TRY_ASSIGN(const ExitCode code, reportTracker(context, *store, tracker.id));
+    context.console.printHint(u"Added the tracker. To record an entry, run: daybook-cli add %1 %2"_s.arg(
+        shellQuoted(name), tracker.isJournal() ? "--note TEXT"_L1 : "VALUE"_L1));
+    return code;
 }
 
 void addTrackerAddCommand(Command parent)
@@ -534,12 +549,14 @@ void addTrackerAddCommand(Command parent)
         {"Weight --template weight --goal 72", "Fuel --kind amount --field Cost:EUR:2 --field Volume:l"},
         definitionHelp);
     TrackerOptions &options = command.setHandler(runTrackerAdd);
-    addTrackerName(command, options.name);
-    command.addOption("--template", "ID",
-                      "weight, blood-pressure, glucose, sleep, medication,\n"
-                      "habit, count, avoid, mood, journal, money,\n"
-                      "electricity, gas, water or car",
-                      options.templateDefinition, parseTemplate);
+    command.addOption("NAME", "", "The name (default: that of the template)", options.name, parseNonEmpty);
+    command
+        .addOption("--template", "ID",
+                   "weight, blood-pressure, glucose, sleep, medication,\n"
+                   "habit, count, avoid, mood, journal, money,\n"
+                   "electricity, gas, water or car",
+                   options.templateDefinition, parseTemplate)
+        .offers(templateIds());
     addDefinitionOptions(command, options);
 }
 
@@ -559,8 +576,8 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
 
 Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOptions &options)
 {
-    return changeTracker(context, options.name, [&options](EntryStore &store, const Tracker &tracker) {
-        return saveWithOptions(store, tracker, options);
+    return changeTracker(context, options.name, [&](EntryStore &store, const Tracker &tracker) {
+        return saveWithOptions(context, store, tracker, options);
     });
 }
 
@@ -571,13 +588,12 @@ void addTrackerEditCommand(Command parent)
         {"Expenses --target ..800 --per month", "Weight --rename-field Value=Weight --field Weight:kg:1"},
         definitionHelp);
     TrackerOptions &options = command.setHandler(runTrackerEdit);
-    addTrackerName(command, options.name);
+    addTrackerArgument(command, options.name);
     addDefinitionOptions(command, options);
     command.addListOption("--rename-field", "OLD=NEW", "Rename a field", options.renamedFields,
                           parseRenaming);
-    const Option from =
-        command.addOption("--from", "DATE", "The first day of a changed constant, such as a height",
-                          options.constantStart, parseDate);
+    const Option from = addDateOption(
+        command, "--from", "The first day of a changed constant, such as a height", options.constantStart);
     command.addFlag("--correct", "Replace the latest value of a constant instead", options.correctsConstants)
         .excludes(from);
     command.addFlag("--keep-entries", "Keep values that the new unit cannot convert", options.keepsEntries);
@@ -606,7 +622,7 @@ void addTrackerRenameCommand(Command parent)
 {
     const Command command = parent.addCommand("rename", "Rename a tracker", {"\"Weight (kg)\" Weight"});
     TrackerNames &arguments = command.setHandler(runTrackerRename);
-    addTrackerName(command, arguments.name);
+    addTrackerArgument(command, arguments.name);
     command.addOption("NEW-NAME", "", "The new name", arguments.otherName, parseNonEmpty).required();
 }
 
@@ -624,10 +640,10 @@ void addTrackerArchiveCommands(Command parent)
 {
     const Command archive =
         parent.addCommand("archive", "Archive a tracker and keep its entries", {"Weight"});
-    addTrackerName(archive, archive.setHandler(runTrackerArchive));
+    addTrackerArgument(archive, archive.setHandler(runTrackerArchive));
     const Command unarchive =
         parent.addCommand("unarchive", "Make an archived tracker active again", {"Weight"});
-    addTrackerName(unarchive, unarchive.setHandler(runTrackerUnarchive));
+    addTrackerArgument(unarchive, unarchive.setHandler(runTrackerUnarchive));
 }
 
 /// Prints the questions that \p answers leaves open, and fails if there are any.
@@ -675,8 +691,10 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     if (!duplicates.isEmpty() && !arguments.removesDuplicates) {
         constexpr qsizetype maxExamples = 20;
         TRY_ASSIGN(const auto examples, readEntries(*store, duplicates.mid(0, maxExamples)));
+        QList<EntryRow> rows;
         for (const Entry &entry : examples)
-            context.console.printDiagnostic(toLine(entry.toRecord(), trackers));
+            rows.append({shortId(entry.id), entry.fields});
+        context.console.printDiagnostic(entryTable(rows, trackers, u"ID"_s, {}, true));
         return Error{
             ErrorKind::InvalidArgument,
             u"Both trackers have %1 with the same content. Nothing was merged. Add --duplicates "
@@ -713,11 +731,12 @@ void addTrackerMergeCommand(Command parent)
 {
     const Command command =
         parent.addCommand("merge", "Move all entries and settings to another tracker", {"Wieght Weight"},
-                          "Fields are matched by name, and units are converted. Later entries for NAME\n"
-                          "go to TARGET. If both trackers have the same name, give their ids.");
+                          "Fields are matched by name, and units are converted. Later entries for TRACKER\n"
+                          "go to TARGET-TRACKER. If both trackers have the same name, give their ids.");
     TrackerNames &arguments = command.setHandler(runTrackerMerge, CommandKind::ChangesEntries);
-    addTrackerName(command, arguments.name);
-    command.addOption("TARGET", "", "The tracker that remains", arguments.otherName).required();
+    addTrackerArgument(command, arguments.name);
+    command.addOption("TARGET-TRACKER", "", "The tracker that remains", arguments.otherName, parseNonEmpty)
+        .required();
     addMapOption(command, arguments.fieldAssignments);
     command.addHandledOption("--keep", "KEY=SIDE", "Keep a setting of the target, the source or both",
                              [&arguments](const QString &text) -> Result<void> {
@@ -754,7 +773,7 @@ void addCombineFieldsCommand(Command parent)
     const Command command = parent.addCommand("combine-fields", "Move the values of a field to another field",
                                               {"Body \"Fat (2)\" Fat"});
     CombineArguments &arguments = command.setHandler(runCombineFields, CommandKind::ChangesEntries);
-    addTrackerName(command, arguments.name);
+    addTrackerArgument(command, arguments.name);
     command.addOption("FIELD", "", "The field to remove", arguments.field).required();
     command.addOption("TARGET", "", "The field that remains", arguments.targetField).required();
 }
@@ -771,11 +790,15 @@ Result<ExitCode> runTrackerDelete(const CommandContext &context, const TrackerDe
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.name));
     TRY_ASSIGN(const qint64 count, countEntries(*store, tracker));
-    if (count > 0 && !arguments.skipConfirmation)
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"Deleting '%1' also deletes %2. Add --yes to confirm, or archive the tracker instead."_s.arg(
-                tracker.title(), formatEntryCount(count))};
+    if (count > 0 && !arguments.skipConfirmation) {
+        const QString consequence =
+            u"Deleting '%1' also deletes %2."_s.arg(tracker.title(), formatEntryCount(count));
+        if (!context.console.canAsk())
+            return Error{ErrorKind::InvalidArgument,
+                         consequence + " Add --yes to confirm, or archive the tracker instead."_L1};
+        if (!context.console.confirm(consequence + " Delete it?"_L1))
+            return Error{ErrorKind::Canceled, u"Nothing was deleted."_s};
+    }
     const auto deleted = store->deleteTracker(tracker);
     context.notifyDataChanged(); // A failed deletion may have deleted some entries.
     TRY(deleted);
@@ -789,8 +812,8 @@ void addTrackerDeleteCommand(Command parent)
 {
     const Command command = parent.addCommand("delete", "Delete a tracker and its entries", {"Weight --yes"});
     TrackerDeleteArguments &arguments = command.setHandler(runTrackerDelete, CommandKind::ChangesEntries);
-    addTrackerName(command, arguments.name);
-    command.addFlag("--yes", "Required if the tracker has entries", arguments.skipConfirmation);
+    addTrackerArgument(command, arguments.name);
+    command.addFlag("--yes", "Do not ask if the tracker has entries", arguments.skipConfirmation);
 }
 
 /// Prefers a deleted tracker. A listed tracker is also found, so that an interrupted restore can be repeated.
@@ -828,13 +851,13 @@ Result<std::optional<Instant>> deletionTime(const EntryStore &store, const Track
     return std::optional<Instant>();
 }
 
-struct TrackerRestoreArguments
+struct TrackerUndeleteArguments
 {
     QString name;
     bool includesEntries = false;
 };
 
-Result<ExitCode> runTrackerRestore(const CommandContext &context, const TrackerRestoreArguments &arguments)
+Result<ExitCode> runTrackerUndelete(const CommandContext &context, const TrackerUndeleteArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
@@ -867,15 +890,14 @@ Result<ExitCode> runTrackerRestore(const CommandContext &context, const TrackerR
     return ExitCode::Success;
 }
 
-void addTrackerRestoreCommand(Command parent)
+void addTrackerUndeleteCommand(Command parent)
 {
     const Command command = parent.addCommand(
-        "restore", "Restore a deleted tracker with its settings and rules", {"Weight --with-entries"},
-        "--with-entries restores all entries of the tracker that 'deleted' lists,\n"
-        "including those that were deleted before the tracker.");
-    TrackerRestoreArguments &arguments = command.setHandler(runTrackerRestore, CommandKind::ChangesEntries);
-    addTrackerName(command, arguments.name);
-    command.addFlag("--with-entries", "Also restore its recently deleted entries", arguments.includesEntries);
+        "undelete", "Restore a deleted tracker with its settings and rules", {"Weight --with-entries"});
+    TrackerUndeleteArguments &arguments = command.setHandler(runTrackerUndelete, CommandKind::ChangesEntries);
+    addTrackerArgument(command, arguments.name);
+    command.addFlag("--with-entries", "Also restore the entries that were deleted with it",
+                    arguments.includesEntries);
 }
 
 Result<std::optional<Qt::DayOfWeek>> parseWeekStart(const QString &text)
@@ -924,12 +946,14 @@ Result<ExitCode> runSettings(const CommandContext &context, const SettingsArgume
     return ExitCode::Success;
 }
 
-void addSettingsCommand(Command parent)
+void addSettingsCommands(Command parent)
 {
-    const Command command =
-        parent.addCommand("settings", "Show or change the settings of the account",
-                          {"--json", "--week-start monday --day-start 4 --time-zone Europe/Berlin"},
+    const Command settings =
+        parent.addCommand("settings", "List and change the settings of the account", {"list"},
                           "The settings are synced to all devices of the account.");
+    settings.addCommand("list", "List the settings", {"--json"}).setHandler(runSettings);
+    const Command command = settings.addCommand(
+        "edit", "Change settings", {"--week-start monday --day-start 4", "--time-zone Europe/Berlin"});
     SettingsArguments &arguments = command.setHandler(runSettings);
     command.addOption("--week-start", "DAY", "The first day of a week, or system", arguments.weekStart,
                       parseWeekStart);
@@ -976,14 +1000,14 @@ void addTrackerCommands(Command parent)
     addTrackerMergeCommand(tracker);
     addTrackerArchiveCommands(tracker);
     addTrackerDeleteCommand(tracker);
-    addTrackerRestoreCommand(tracker);
+    addTrackerUndeleteCommand(tracker);
 }
 
 void addSetupCommands(Command parent)
 {
-    addSettingsCommand(parent);
+    addSettingsCommands(parent);
     parent
-        .addCommand("sample-data", "Add a year of sample data to an empty account",
+        .addCommand("add-sample-data", "Add a year of sample data to an empty account",
                     {"--data ~/daybook-sample"}, "Running the command again has no effect.")
         .setHandler(runSampleData);
 }

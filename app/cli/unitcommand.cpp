@@ -202,7 +202,7 @@ void addTrackerUnitCommand(Command tracker)
         "176 kg becomes 176 lb. Without --entry, a field that has the wrong unit gets the\n"
         "new one. If the command is interrupted, run it again.");
     CorrectionArguments &arguments = command.setHandler(runCorrectUnit, CommandKind::ChangesEntries);
-    command.addOption("NAME", "", "The name of the tracker", arguments.tracker).required();
+    addTrackerArgument(command, arguments.tracker);
     command.addOption("UNIT", "", "The correct unit", arguments.unit, parseUnit).required();
     command.addOption("--field", "NAME", "The field, if the tracker has several", arguments.field);
     command.addOption("--old-unit", "UNIT", "The wrong unit, if the field has several", arguments.oldUnit);

@@ -1,7 +1,6 @@
 #include "app/controllers/reminderscheduler.h"
 
 #include "app/controllers/preferences.h"
-#include "models/store/dueitems.h"
 
 namespace daybook {
 
@@ -23,59 +22,26 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
 
 void ReminderScheduler::check()
 {
-    const OffsetDateTime now = withLocalOffset(m_clock.now());
-    QList<DueReminder> due;
-    for (const Tracker &tracker : std::as_const(m_trackers)) {
-        if (!m_summaries.contains(tracker.id))
-            continue;
-        const auto reminder = dueReminder(tracker, m_summaries.value(tracker.id), now, m_dayStartHour);
-        if (reminder && !isHidden(*reminder))
-            due += *reminder;
-    }
-    std::ranges::stable_sort(due, {}, [](const DueReminder &reminder) { return reminder.time.at; });
+    const QList<DueReminder> due =
+        marks().dueReminders(m_trackers, m_summaries, m_clock.now(), m_dayStartHour);
     if (std::exchange(m_due, due) != due)
         Q_EMIT remindersChanged(due);
 }
 
-void ReminderScheduler::skip(const DueReminder &reminder)
-{
-    setMarks(reminder.trackerId, {markOf(reminder)});
-}
+void ReminderScheduler::skip(const DueReminder &reminder) { setMarks(marks().skipped(reminder)); }
 
-void ReminderScheduler::restore(const DueReminder &reminder) { setMarks(reminder.trackerId, {}); }
+void ReminderScheduler::restore(const DueReminder &reminder) { setMarks(marks().restored(reminder)); }
 
 void ReminderScheduler::snooze(const DueReminder &reminder)
 {
-    setMarks(reminder.trackerId, {markOf(reminder) + QString::number(toEpochMilliseconds(m_clock.now()))});
+    setMarks(marks().snoozed(reminder, m_clock.now()));
 }
 
-QString ReminderScheduler::markPrefix(const RecordId &trackerId) const
-{
-    return trackerId.toString() + u'/' + QString::number(m_account.key()) + u'/';
-}
+ReminderMarks ReminderScheduler::marks() const { return {m_preferences.shownReminders(), m_account}; }
 
-/// Returns the mark of a skipped reminder. If the reminder is postponed, the instant of that action follows.
-QString ReminderScheduler::markOf(const DueReminder &reminder) const
+void ReminderScheduler::setMarks(const QStringList &marks)
 {
-    return markPrefix(reminder.trackerId) + QString::number(toEpochMilliseconds(reminder.time.at)) + u'/';
-}
-
-bool ReminderScheduler::isHidden(const DueReminder &reminder) const
-{
-    const QStringList marks = m_preferences.shownReminders().filter(markOf(reminder));
-    if (marks.isEmpty() || marks.first().endsWith(u'/'))
-        return !marks.isEmpty();
-    // A postponement in the future is from a wrong clock.
-    const Instant postponedAt = fromEpochMilliseconds(marks.first().section(u'/', -1).toLongLong());
-    return postponedAt <= m_clock.now() && m_clock.now() < postponedAt + snoozeDuration;
-}
-
-void ReminderScheduler::setMarks(const RecordId &trackerId, const QStringList &own)
-{
-    QStringList marks = m_preferences.shownReminders();
-    marks.removeIf(
-        [prefix = markPrefix(trackerId)](const QString &other) { return other.startsWith(prefix); });
-    m_preferences.setShownReminders(marks + own);
+    m_preferences.setShownReminders(marks);
     check();
 }
 

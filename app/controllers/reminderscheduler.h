@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "app/profile/remindermarks.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Account>
@@ -18,8 +18,6 @@ class ReminderScheduler final : public QObject
     Q_OBJECT
 
 public:
-    static constexpr std::chrono::minutes snoozeDuration{30};
-
     /// \p clock and \p preferences must outlive the scheduler.
     ReminderScheduler(const Clock &clock, Preferences &preferences, AccountId account,
                       QObject *parent = nullptr);
@@ -31,17 +29,15 @@ public:
     /// Emits remindersChanged() if a reminder has become due, or is no longer due.
     void check();
     void skip(const DueReminder &reminder);    ///< hides \p reminder; the next time reminds again
-    void snooze(const DueReminder &reminder);  ///< hides \p reminder for snoozeDuration
+    void snooze(const DueReminder &reminder);  ///< hides \p reminder for ReminderMarks::snoozeDuration
     void restore(const DueReminder &reminder); ///< reverts skip() and snooze()
 
 Q_SIGNALS:
     void remindersChanged(const QList<daybook::DueReminder> &reminders); ///< oldest first
 
 private:
-    QString markPrefix(const RecordId &trackerId) const;
-    QString markOf(const DueReminder &reminder) const;
-    bool isHidden(const DueReminder &reminder) const;
-    void setMarks(const RecordId &trackerId, const QStringList &own);
+    ReminderMarks marks() const;
+    void setMarks(const QStringList &marks);
 
     const Clock &m_clock;
     Preferences &m_preferences;

@@ -59,7 +59,7 @@ TrackerController::TrackerController(AccountSession &session, AccountState &stat
     connect(&pages, &PageArea::reminderPostponed, this, [this](const DueReminder &reminder) {
         m_reminders.snooze(reminder);
         offerToRestore(reminder, tr("The reminder returns in %n minute(s).", nullptr,
-                                    int(ReminderScheduler::snoozeDuration.count())));
+                                    int(ReminderMarks::snoozeDuration.count())));
     });
     readTrackers();
     m_today = state.calendar().dayAt(m_clock.now());

@@ -226,7 +226,7 @@ Result<QStringList> editConflict(ScenarioRun &run)
         Scenario::tr("This device changes the value to 73.5 while paused. Another device syncs 71.9.")));
     TRY(run.editEntry(id, u"73.5"_s));
     TRY(run.runOnOtherDevice({u"sync"_s}));
-    TRY(run.runOnOtherDevice({u"edit"_s, id.toString(), u"--value=71.9"_s}));
+    TRY(run.runOnOtherDevice({u"edit"_s, id.toString(), u"71.9"_s}));
     TRY(run.runOnOtherDevice({u"sync"_s}));
     TRY(run.announce(Scenario::tr("Syncing resumes.")));
     run.database().internals().setSingleStepping(false);

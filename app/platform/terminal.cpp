@@ -7,6 +7,7 @@
 #ifdef Q_OS_UNIX
 #include <array>
 #include <csignal>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 #else
@@ -139,6 +140,20 @@ bool isTerminal(std::FILE *stream)
 #else
     return ::isatty(::fileno(stream)) != 0;
 #endif
+}
+
+int terminalWidth()
+{
+    if (const int columns = qEnvironmentVariableIntValue("COLUMNS"); columns > 0)
+        return columns;
+#ifdef Q_OS_WIN
+    if (CONSOLE_SCREEN_BUFFER_INFO info = {}; ::GetConsoleScreenBufferInfo(streamHandle(stdout), &info))
+        return info.srWindow.Right - info.srWindow.Left + 1;
+#else
+    if (winsize size = {}; ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
+        return size.ws_col;
+#endif
+    return 80;
 }
 
 void writeText(std::FILE *stream, const QString &text)

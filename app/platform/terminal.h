@@ -11,6 +11,10 @@ namespace daybook {
 /// Returns true if \p stream is a terminal or a Windows console.
 bool isTerminal(std::FILE *stream);
 
+/// Returns the number of columns for standard output: `COLUMNS`, or else the width of its terminal, or
+/// else 80.
+int terminalWidth();
+
 /// Writes \p text and flushes \p stream. A failed write to a file or pipe sets the error indicator of the
 /// stream.
 void writeText(std::FILE *stream, const QString &text);

@@ -16,22 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Quotes \p word for a POSIX shell, or for PowerShell on Windows. Usernames come from the server and may
-/// contain metacharacters.
-QString shellQuoted(QString word)
-{
-    static const QRegularExpression safePattern(u"^[\\w.:/][\\w.:/@-]*$"_s);
-    static const QRegularExpression specialInDoubleQuotes(u"[\"“”„$`%\\\\]"_s);
-    static const QRegularExpression singleQuote(u"(['‘’‚‛])"_s);
-    if (word.contains(safePattern))
-        return word;
-    if (!isWindows)
-        return u'\'' + word.replace(u'\'', "'\\''"_L1) + u'\'';
-    if (!word.contains(specialInDoubleQuotes)) // This form also works in the Command Prompt.
-        return u'"' + word + u'"';
-    return u'\'' + word.replace(singleQuote, uR"(\1\1)"_s) + u'\'';
-}
-
 bool isSameUsername(const QString &left, const QString &right)
 {
     return left.compare(right, Qt::CaseInsensitive) == 0; // The server also ignores case.
@@ -48,6 +32,20 @@ QString describeAccounts(const QList<Account> &accounts, const QList<Account> &k
 }
 
 } // namespace
+
+QString shellQuoted(QString word)
+{
+    static const QRegularExpression safePattern(u"^[\\w.:/][\\w.:/@-]*$"_s);
+    static const QRegularExpression specialInDoubleQuotes(u"[\"“”„$`%\\\\]"_s);
+    static const QRegularExpression singleQuote(u"(['‘’‚‛])"_s);
+    if (word.contains(safePattern))
+        return word;
+    if (!isWindows)
+        return u'\'' + word.replace(u'\'', "'\\''"_L1) + u'\'';
+    if (!word.contains(specialInDoubleQuotes)) // This form also works in the Command Prompt.
+        return u'"' + word + u'"';
+    return u'\'' + word.replace(singleQuote, uR"(\1\1)"_s) + u'\'';
+}
 
 bool AccountSelector::matches(const Account &account) const
 {

@@ -34,6 +34,8 @@ AccountSelector selectorFor(const Account &account, const QList<Account> &knownA
 /// Fails unless exactly one account matches. The error lists the candidates.
 Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &selector);
 
+/// Quotes \p word for a POSIX shell, or for PowerShell on Windows. Names can come from the server.
+QString shellQuoted(QString word);
 /// Returns a shell command that runs the `daybook-cli` \p command for this folder and account.
 QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector);
 /// Returns the shell command that removes the data of the signed-out \p account from this folder, without a

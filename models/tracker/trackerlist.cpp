@@ -64,24 +64,6 @@ QByteArray positionBetween(const QByteArray &lower, const QByteArray &upper)
     }
 }
 
-/// Returns the number of insertions, deletions, replacements and swaps of neighbors that turn \p a into \p b.
-qsizetype editDistance(const QString &a, const QString &b)
-{
-    QList<QList<qsizetype>> costs(a.size() + 1, QList<qsizetype>(b.size() + 1));
-    for (qsizetype i = 0; i <= a.size(); ++i) {
-        for (qsizetype j = 0; j <= b.size(); ++j) {
-            qsizetype cost = i + j;
-            if (i > 0 && j > 0)
-                cost = std::min({costs[i - 1][j] + 1, costs[i][j - 1] + 1,
-                                 costs[i - 1][j - 1] + int(a[i - 1] != b[j - 1])});
-            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-                cost = std::min(cost, costs[i - 2][j - 2] + 1);
-            costs[i][j] = cost;
-        }
-    }
-    return costs.last().last();
-}
-
 } // namespace
 
 TrackerList::TrackerList(const QList<Record> &records, const QList<EntryFields> &latestEntries)
@@ -205,22 +187,6 @@ QList<Tracker> TrackerList::candidatesFor(const QString &name) const
     if (found.isEmpty() && (name.isEmpty() || id == defaultTracker().id))
         found += forId(defaultTracker().id);
     return found;
-}
-
-QString TrackerList::similarName(const QString &name) const
-{
-    const QString typed = foldText(fitTrackerName(name));
-    QString nearest;
-    qsizetype limit = typed.size() / 3 + 1; // More differences are another word.
-    for (const Tracker &tracker : m_listed) {
-        const QString known = foldText(tracker.name);
-        const qsizetype distance = known.startsWith(typed) ? 1 : editDistance(typed, known);
-        if (distance < limit) {
-            limit = distance;
-            nearest = tracker.name;
-        }
-    }
-    return nearest;
 }
 
 QList<RecordId> TrackerList::originsOf(const RecordId &trackerId) const

@@ -35,9 +35,6 @@ public:
     /// These are the listed trackers with that name, or else the merged trackers with that name, or else the
     /// tracker with that id.
     QList<Tracker> candidatesFor(const QString &name) const;
-    /// Returns the name of the listed tracker that is nearest to the mistyped \p name, or empty text if none
-    /// is near.
-    QString similarName(const QString &name) const;
     /// Returns the name of \p tracker, or its id if candidatesFor() finds several trackers with that name.
     QString uniqueNameOf(const Tracker &tracker) const
     {

@@ -2,7 +2,7 @@
 #   cmake --install BUILD-FOLDER --component library [--prefix PREFIX]
 # They consist of the object files of the internal libraries, but have none of Daybook's compiler options.
 
-set(package_version 2.0.0)
+set(package_version 3.0.0)
 
 # <DaybookSync/Name> forwards to the header: in the source folder during a build, and next to it when installed.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS publicheaders.txt internalheaders.txt)
@@ -37,7 +37,7 @@ function(daybook_add_module name)
   add_library(DaybookSync::${name} ALIAS ${target})
   add_dependencies(${target} ${ARGN})
   set_target_properties(${target} PROPERTIES
-    AUTOMOC OFF EXPORT_NAME ${name} LINKER_LANGUAGE CXX SOVERSION 2 VERSION ${package_version})
+    AUTOMOC OFF EXPORT_NAME ${name} LINKER_LANGUAGE CXX SOVERSION 3 VERSION ${package_version})
   target_compile_features(${target} PUBLIC cxx_std_20)
   target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_BINARY_DIR}/include>)
   if(DAYBOOK_SANITIZE)

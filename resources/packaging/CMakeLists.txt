@@ -38,6 +38,10 @@ install(FILES ../icons/daybook.svg RENAME org.daybook.Daybook.svg
   DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps COMPONENT app)
 
 install_program(daybook-cli cli 1)
+install(FILES ${PROJECT_SOURCE_DIR}/app/cli/completion.bash RENAME daybook-cli
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT cli)
+install(FILES ${PROJECT_SOURCE_DIR}/app/cli/completion.zsh RENAME _daybook-cli
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions COMPONENT cli)
 
 set(CPACK_COMPONENTS_ALL app cli)
 if(DAYBOOK_SERVER)

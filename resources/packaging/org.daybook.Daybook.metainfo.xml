@@ -28,6 +28,14 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="3.0.0" date="2027-01-05">
+      <description>
+        <p>
+          This release adds the Today page, fifteen templates, a guided import, and sync at home without a domain.
+          It has a new record format, and converts the data of version 2.0.
+        </p>
+      </description>
+    </release>
     <release version="2.0.0" date="2027-01-02">
       <description>
         <p>

@@ -202,16 +202,15 @@ Result<QList<Record>> RecordReader::lastOfEachGroup(const QString &collection, c
     return recordsById(collection, lastIds);
 }
 
-Result<QList<RecordId>> RecordReader::idsMatching(const QString &collection, const QString &digits,
-                                                  int limit) const
+Result<QList<RecordId>> RecordReader::idsEndingWith(const QString &collection, const QString &digits,
+                                                    int limit) const
 {
     TRY_ASSIGN(const CollectionTable *table, findTable(*d->context, collection));
     return selectAll(
         *d->context->connection,
         u"SELECT DISTINCT local_id FROM (SELECT local_id FROM %1 WHERE account_id = @account UNION ALL "
         "SELECT local_id FROM record_history WHERE account_id = @account AND collection = @collection) "
-        "WHERE @digits IN (substr(hex(local_id), 1, length(@digits)), substr(hex(local_id), "
-        "-length(@digits))) "
+        "WHERE substr(hex(local_id), -length(@digits)) = @digits "
         "ORDER BY local_id LIMIT @limit"_s.arg(table->name()),
         [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, d->context->account.id,
         collection, digits.toUpper(), limit);

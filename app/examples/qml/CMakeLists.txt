@@ -4,7 +4,7 @@ project(todo-qml LANGUAGES CXX)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Gui Qml)
 if(PROJECT_IS_TOP_LEVEL)
-  find_package(DaybookSync 2.0 REQUIRED)
+  find_package(DaybookSync 3.0 REQUIRED)
 endif()
 
 add_executable(daybook-todo-qml main.cpp types.h)

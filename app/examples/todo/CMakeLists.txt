@@ -4,7 +4,7 @@ project(todo LANGUAGES CXX)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 if(PROJECT_IS_TOP_LEVEL)
-  find_package(DaybookSync 2.0 REQUIRED COMPONENTS Widgets)
+  find_package(DaybookSync 3.0 REQUIRED COMPONENTS Widgets)
 endif()
 
 add_executable(daybook-todo main.cpp todowindow.cpp todowindow.h)

@@ -2,6 +2,8 @@
 
 #include "app/server/storage/transaction.h"
 
+#include <QTimer>
+
 namespace daybook::server {
 namespace {
 
@@ -15,27 +17,32 @@ PostgresNotifier::PostgresNotifier(const QString &url, Listener listener)
     : m_url(url),
       m_listener(std::move(listener))
 {
-    m_timer.moveToThread(&m_thread);
-    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { onTimeout(); });
-    m_thread.start();
-    QMetaObject::invokeMethod(&m_timer, [this] {
-        m_timer.start(notifierInterval);
-        onTimeout();
-    });
+    m_thread = std::thread(&PostgresNotifier::run, this);
+    m_started.wait();
 }
 
 PostgresNotifier::~PostgresNotifier()
 {
-    const auto close = [this] {
-        m_timer.stop();
-        flush();
-        m_socketNotifier.reset();
-        m_database.reset();
-    };
-    // A posted call must not end the thread, because postEvent() can still be using its event dispatcher.
-    QMetaObject::invokeMethod(&m_timer, close, Qt::BlockingQueuedConnection);
-    m_thread.quit();
-    m_thread.wait();
+    QMetaObject::invokeMethod(m_loop, &QEventLoop::quit, Qt::QueuedConnection);
+    m_released.count_down();
+    m_thread.join();
+}
+
+void PostgresNotifier::run()
+{
+    QEventLoop loop;
+    m_loop = &loop;
+    m_started.count_down();
+    QTimer timer;
+    QObject::connect(&timer, &QTimer::timeout, &loop, [this] { onTimeout(); });
+    timer.start(notifierInterval);
+    onTimeout();
+    loop.exec();
+
+    flush();
+    m_socketNotifier.reset();
+    m_database.reset();
+    m_released.wait(); // postEvent() in the destructor can still be using the event dispatcher.
 }
 
 void PostgresNotifier::publish(const QByteArray &accountId)
@@ -46,7 +53,7 @@ void PostgresNotifier::publish(const QByteArray &accountId)
         if (m_pending.size() > 1)
             return; // A flush is already scheduled.
     }
-    QMetaObject::invokeMethod(&m_timer, [this] { flush(); });
+    QMetaObject::invokeMethod(m_loop, [this] { flush(); });
 }
 
 void PostgresNotifier::unsubscribe()
@@ -77,8 +84,7 @@ void PostgresNotifier::connectAndListen()
         if (!(*opened)->run("SET synchronous_commit = off; LISTEN daybook_changes"))
             return;
         m_socketNotifier = std::make_unique<QSocketNotifier>((*opened)->socket(), QSocketNotifier::Read);
-        QObject::connect(m_socketNotifier.get(), &QSocketNotifier::activated, &m_timer,
-                         [this] { receive(); });
+        QObject::connect(m_socketNotifier.get(), &QSocketNotifier::activated, m_loop, [this] { receive(); });
     }
     m_database = std::move(opened).value();
     dispatch({});

@@ -2,13 +2,14 @@
 
 #include "app/server/storage/postgresdatabase.h"
 
+#include <QEventLoop>
 #include <QSocketNotifier>
-#include <QThread>
-#include <QTimer>
 
 #include <functional>
+#include <latch>
 #include <mutex>
 #include <set>
+#include <thread>
 
 namespace daybook::server {
 
@@ -39,6 +40,7 @@ public:
     void unsubscribe();
 
 private:
+    void run();
     /// Reconnects if the connection was lost, sends pending notifications, and polls if necessary.
     void onTimeout();
     void connectAndListen();
@@ -56,8 +58,11 @@ private:
     std::set<QByteArray> m_pending;
     std::mutex m_listenerMutex; ///< held while the listener runs
     Listener m_listener;
-    QThread m_thread;
-    QTimer m_timer; ///< lives in m_thread, as do the members below
+    std::latch m_started{1};
+    std::latch m_released{1}; ///< no other thread uses the event loop any longer
+    /// Not a QThread, whose wait() returns while libpq's thread-local data is still being destroyed.
+    std::thread m_thread;
+    QEventLoop *m_loop = nullptr; ///< lives in m_thread, as do the members below
     std::unique_ptr<PostgresDatabase> m_database;
     std::unique_ptr<QSocketNotifier> m_socketNotifier; ///< null behind a pooler
     QHash<QByteArray, qint64> m_lastChanges;           ///< by account ID; used only behind a pooler

@@ -1,0 +1,185 @@
+#include "app/cli/dateargument.h"
+
+#include "app/cli/commandline.h"
+#include "app/cli/suggestion.h"
+#include "models/calendar/timeresolver.h"
+
+#include <QRegularExpression>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns 1 for `monday` and `mon`, and so on, or 0 for other text.
+int weekdayNumber(const QString &text)
+{
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        const QString name = QLocale::c().dayName(day).toLower();
+        if (text == name || text == name.left(3))
+            return day;
+    }
+    return 0;
+}
+
+/// Returns the latest \p weekday that is not after \p day.
+QDate latestWeekday(int weekday, QDate day) { return day.addDays(-(day.dayOfWeek() - weekday + 7) % 7); }
+
+QDate dayBefore(QDate today, int count, PeriodUnit unit)
+{
+    switch (unit) {
+    case PeriodUnit::Day: return today.addDays(-count);
+    case PeriodUnit::Week: return today.addDays(-7LL * count);
+    case PeriodUnit::Month: return today.addMonths(-count);
+    case PeriodUnit::Year: return today.addYears(-count);
+    }
+    return {};
+}
+
+/// Returns a null date if \p text does not name a single day.
+QDate singleDay(const QString &text, QDate today)
+{
+    static const QStringList nearDays{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
+    if (nearDays.contains(text))
+        return today.addDays(nearDays.indexOf(text) - 1);
+    if (const int weekday = weekdayNumber(text))
+        return latestWeekday(weekday, today);
+    if (const int weekday = weekdayNumber(text.section(u' ', 1)); weekday != 0 && text.startsWith("last "_L1))
+        return latestWeekday(weekday, today.addDays(-1));
+    if (const int weekday = weekdayNumber(text.section(u' ', 1)); weekday != 0 && text.startsWith("next "_L1))
+        return latestWeekday(weekday, today.addDays(7));
+    static const QRegularExpression agoPattern(u"^([0-9]{1,3}) (day|week|month|year)s? ago$"_s);
+    const QRegularExpressionMatch ago = agoPattern.match(text);
+    if (const auto unit = periodUnitFromName(ago.captured(2)))
+        return dayBefore(today, ago.captured(1).toInt(), *unit);
+    return QDate::fromString(text, u"yyyy-MM-dd");
+}
+
+/// Returns an unbounded range if \p text names no week, month or year.
+DateRange spanOfDays(const QString &text, const Calendar &calendar, QDate today)
+{
+    static const QStringList positions{u"last"_s, u"this"_s, u"next"_s};
+    const qsizetype position = positions.indexOf(text.section(u' ', 0, 0));
+    if (const auto unit = periodUnitFromName(text.section(u' ', 1)); unit && position >= 0)
+        return calendar.period(*unit, today).shifted(int(position) - 1).range;
+    if (const QDate first = QDate::fromString(text, u"yyyy-MM"); first.isValid())
+        return {first, first.addMonths(1).addDays(-1)};
+    if (const QDate first = QDate::fromString(text, u"yyyy"); first.isValid())
+        return {first, first.addYears(1).addDays(-1)};
+    return {};
+}
+
+/// Returns the present for checking the syntax, which does not depend on the account.
+Present anyPresent() { return {Calendar(), withLocalOffset(systemClock().now())}; }
+
+Error invalidDateError(const QString &expectation, const QString &text)
+{
+    QStringList words{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day)
+        words += QLocale::c().dayName(day).toLower();
+    Error error = expectedError(expectation, text);
+    const QString word = text.simplified().section(u' ', 0, 0);
+    if (const QString question = suggestion(word, words); !question.isEmpty() &&
+                                                          weekdayNumber(word.toLower()) == 0 &&
+                                                          !words.contains(word, Qt::CaseInsensitive))
+        error.detail += u'.' + question;
+    return error;
+}
+
+} // namespace
+
+const char *const DateArgument::help =
+    "DATE is 2026-05-01, today, yesterday, monday (the latest one), \"next friday\" or\n"
+    "\"3 days ago\". It can also be a period: 2026-05, 2026, \"this week\", \"last month\"\n"
+    "or \"next year\".";
+
+Result<DateArgument> DateArgument::parse(const QString &text)
+{
+    DateArgument argument;
+    argument.m_text = text.simplified().toLower();
+    if (const DateRange days = argument.days(anyPresent()); !days.isBounded() || days.from.year() < 1)
+        return invalidDateError(u"a date such as 2026-05-01, yesterday or 'last month'"_s, text);
+    return argument;
+}
+
+Result<DateArgument> DateArgument::parseDay(const QString &text)
+{
+    if (const auto argument = parse(text); argument && argument->days(anyPresent()).dayCount() == 1)
+        return argument;
+    return invalidDateError(u"a date such as 2026-05-01, yesterday or monday"_s, text);
+}
+
+DateRange DateArgument::days(const Present &present) const
+{
+    if (const QDate day = singleDay(m_text, present.today()); day.isValid())
+        return {day, day};
+    return spanOfDays(m_text, present.calendar, present.today());
+}
+
+const char *const TimeArgument::help =
+    "TIME is a day (2026-05-01, yesterday, monday, \"3 days ago\"), a time of today\n"
+    "(07:30), both (\"yesterday 21:15\"), or RFC 3339 (2026-05-01T09:00:00+09:00).";
+
+Result<TimeArgument> TimeArgument::parse(const QString &text)
+{
+    static const QRegularExpression pattern(
+        uR"(^(?:(?<day>.+)(?: |(?<=\d)T))?(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d))?(?<offset>Z|[+-]\d\d:\d\d)?$)"_s);
+    const Error invalid =
+        invalidDateError(u"2026-05-01, 07:30, 'yesterday 21:15' or an RFC 3339 time"_s, text);
+    TimeArgument argument;
+    argument.m_text = text;
+    if (const auto exact = EntryTime::fromString(text)) {
+        argument.m_exact = *exact;
+        return argument;
+    }
+    const QRegularExpressionMatch match = pattern.match(text.simplified());
+    const QString dayText = match.hasMatch() ? match.captured(u"day") : text;
+    if (!match.hasMatch() || !dayText.isEmpty()) {
+        const auto day = DateArgument::parseDay(dayText);
+        if (!day)
+            return invalid;
+        argument.m_day = *day;
+    }
+    if (!match.hasMatch())
+        return argument;
+
+    argument.m_time = QTime(match.captured(u"hour").toInt(), match.captured(u"minute").toInt(),
+                            match.captured(u"second").toInt());
+    if (!argument.m_time.isValid())
+        return invalid;
+    if (const QString offset = match.captured(u"offset"); !offset.isEmpty()) {
+        const auto exact =
+            EntryTime::fromString(dayText + u'T' + argument.m_time.toString(Qt::ISODate) + offset);
+        if (!exact)
+            return invalid;
+        argument.m_exact = *exact;
+    }
+    return argument;
+}
+
+Result<EntryTime> TimeArgument::resolve(const Present &present) const
+{
+    if (m_exact)
+        return *m_exact;
+    QDate date = m_day.isNull() ? present.today() : m_day.days(present).from;
+    if (m_time.isNull())
+        return EntryTime(date);
+
+    // The hours before the day start end a relative day. A written date is that of the clock.
+    const bool hasWrittenDate = m_text.trimmed().startsWith(date.toString(Qt::ISODate));
+    if (!hasWrittenDate && m_time.hour() < present.calendar.dayStartHour())
+        date = date.addDays(1);
+    const QList<OffsetDateTime> times =
+        TimeResolver().resolve(clockTimeOf(date, Milliseconds(m_time.msecsSinceStartOfDay())));
+    // The conversion checks the range of years.
+    if (times.isEmpty() || !OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
+        return Error{ErrorKind::InvalidArgument,
+                     u"The time '%1' does not exist in the local time zone. Check --at."_s.arg(m_text)};
+    if (m_day.isNull() && times.first().instant > present.now.instant + std::chrono::hours(1))
+        return Error{ErrorKind::InvalidArgument,
+                     u"It is not yet %1. Name the day, as in --at 'yesterday %1'."_s.arg(m_text)};
+    return EntryTime(times.first());
+}
+
+} // namespace daybook

@@ -1,0 +1,184 @@
+#include "app/cli/entrytext.h"
+
+#include "app/cli/formatting.h"
+#include "app/cli/table.h"
+#include "app/platform/terminal.h"
+#include "models/entry/fieldtext.h"
+#include "models/tracker/valuetext.h"
+#include "sync/internal/text.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString clockText(const EntryTime &time)
+{
+    return time.time() ? time.time()->wallClock().time().toString(u"HH:mm") : QString();
+}
+
+QString quantityText(const TrackerField &field, const std::optional<Quantity> &value)
+{
+    return value ? formatQuantity(field, *value, QLocale::c()) : QString();
+}
+
+/// Returns the note of \p entry, after the readings of a replaced meter.
+QString noteCell(const EntryFields &entry)
+{
+    QStringList parts;
+    for (const Quantity &reading : entry.replacedReadings)
+        parts += u"(old meter: %1)"_s.arg(reading.toString());
+    if (!entry.note.isEmpty())
+        parts += entry.note;
+    return parts.join(u' ');
+}
+
+/// Builds entryTable() with one column for each of \p fields, or with one for all values if there are none.
+Table makeEntryTable(const QList<EntryRow> &rows, const TrackerList &trackers, QList<Table::Column> columns,
+                     bool isOneTracker, const QList<TrackerField> &fields)
+{
+    using enum Table::Layout;
+    columns += Table::Column{u"TRACKER"_s, Elided};
+    for (const TrackerField &field : fields)
+        columns += Table::Column{field.name.isEmpty() ? u"VALUE"_s : field.name.toUpper(), Right};
+    columns += {{u"VALUE"_s, Wrapped}, {u"LABEL"_s, Elided}, {u"NOTE"_s, Elided}};
+    Table table(columns);
+    for (const auto &[key, entry, remark] : rows) {
+        const Tracker tracker = trackers.forId(entry.trackerId);
+        QStringList cells{key, entry.recordedAt.date().toString(Qt::ISODate), clockText(entry.recordedAt),
+                          remark, isOneTracker ? QString() : tracker.title()};
+        for (const TrackerField &field : fields)
+            cells += quantityText(field, entry.value(field.key));
+        cells << (fields.isEmpty() ? describeValues(tracker, entry) : QString()) << entry.label
+              << noteCell(entry);
+        table.addRow(cells);
+    }
+    return table;
+}
+
+} // namespace
+
+QString shortId(const RecordId &id) { return id.toString().right(7); }
+
+QString describeValues(const Tracker &tracker, const EntryFields &entry)
+{
+    QStringList named;
+    bool needsNames = false;
+    const QList<TrackerField> fields = tracker.visibleFields();
+    for (qsizetype index = 0; index < fields.size(); ++index) {
+        const TrackerField &field = fields[index];
+        const auto value = entry.value(field.key);
+        if (!value)
+            continue;
+        needsNames = needsNames || index > named.size() || field.isIncome ||
+                     (index > 0 && field.type == FieldType::CheckMark);
+        named += tracker.uniqueNameOf(field) + u' ' + quantityText(field, value);
+    }
+    if (!needsNames)
+        return formatValues(tracker, entry, QLocale::c());
+    for (const EntryValues undefined = tracker.undefinedValues(entry); const Quantity &value : undefined)
+        named += value.toString();
+    return named.join(", "_L1);
+}
+
+QString describeEntry(const EntryFields &entry, const TrackerList &trackers)
+{
+    const Tracker tracker = trackers.forId(entry.trackerId);
+    const QString values = describeValues(tracker, entry);
+    QString text = u"%1 in %2 on %3"_s.arg(values.isEmpty() ? u"a note"_s : values, tracker.title(),
+                                           QLocale::c().toString(entry.recordedAt.date(), u"ddd yyyy-MM-dd"));
+    if (entry.recordedAt.time())
+        text += " at "_L1 + clockText(entry.recordedAt);
+    return toSingleLine(text);
+}
+
+QString describeRecord(const Record &record, const TrackerList &trackers)
+{
+    if (record.collection.name == entryCollection().name)
+        return describeEntry(EntryFields::from(record.fields), trackers);
+    return formatFields(record.collection, record.fields, trackers).simplified();
+}
+
+QString entryTable(const QList<EntryRow> &rows, const TrackerList &trackers, const QString &keyTitle,
+                   const QString &remarkTitle, bool isOneTracker)
+{
+    if (rows.isEmpty())
+        return {};
+    const QList<Table::Column> columns{
+        {keyTitle}, {u"DATE"_s}, {u"TIME"_s}, {remarkTitle, Table::Layout::Wrapped}};
+    const int width = terminalWidth();
+    const Tracker tracker = trackers.forId(rows.first().entry.trackerId);
+    const auto hasUndefinedValues = [&tracker](const EntryRow &row) {
+        return !tracker.undefinedValues(row.entry).isEmpty();
+    };
+    if (isOneTracker && std::ranges::none_of(rows, hasUndefinedValues)) {
+        const Table table = makeEntryTable(rows, trackers, columns, true, tracker.visibleFields());
+        if (table.fits(width))
+            return table.toString(width);
+    }
+    return makeEntryTable(rows, trackers, columns, isOneTracker, {}).toString(width);
+}
+
+QString syncRemark(const Record &record)
+{
+    QString remark;
+    if (record.sync.state == SyncState::Conflict)
+        remark = u"conflict"_s;
+    else if (record.sync.state == SyncState::NeedsAttention)
+        remark = u"attention"_s;
+    else if (isUnsynced(record.sync.state))
+        remark = u"unsynced"_s;
+    return record.deleted ? (remark + " deletion"_L1).trimmed() : remark;
+}
+
+QString dueItemTable(const QList<DueItem> &items, const TrackerList &trackers)
+{
+    QList<EntryRow> rows;
+    QString similar;
+    for (const DueItem &item : items) {
+        const Occurrence occurrence = item.occurrence();
+        rows.append({shortId(occurrence.ruleId), item.entry, occurrence.period});
+        if (item.similar)
+            similar += u"The item of %1 has a similar entry: %2 (id %3).\n"_s.arg(
+                item.day().toString(Qt::ISODate), describeEntry(item.similar->fields, trackers),
+                shortId(item.similar->id));
+    }
+    return entryTable(rows, trackers, u"RULE"_s, u"PERIOD"_s, false) + similar;
+}
+
+QString recordDetailsText(const Record &record, const TrackerList &trackers)
+{
+    QString text;
+    const auto addLine = [&text](const QString &name, const QString &value) {
+        // The indentation keeps the lines of a note from looking like other items.
+        if (!value.isEmpty())
+            text += toSingleLine(name) + ": "_L1 + QString(value).replace(u'\n', "\n    "_L1) + u'\n';
+    };
+    addLine(u"Id"_s, record.id.toString() + (record.deleted ? " [deleted]"_L1 : ""_L1));
+    if (record.collection.name == entryCollection().name) {
+        const EntryFields entry = EntryFields::from(record.fields);
+        const Tracker tracker = trackers.forId(entry.trackerId);
+        addLine(u"Tracker"_s, tracker.title());
+        addLine(u"Time"_s, entry.recordedAt.toString());
+        for (const TrackerField &field : tracker.fields) {
+            const QString name = field.name.isEmpty() ? u"Value"_s : tracker.uniqueNameOf(field);
+            addLine(field.isHidden ? name + " (removed field)"_L1 : name,
+                    quantityText(field, entry.value(field.key)));
+            addLine(name + " (old meter)"_L1, quantityText(field, entry.replacedReading(field.key)));
+        }
+        const EntryValues undefined = tracker.undefinedValues(entry);
+        for (const auto &[key, value] : undefined.asKeyValueRange())
+            addLine(key, value.toString());
+        for (const Field &field : additionalEntryFields())
+            addLine(field.name.left(1).toUpper() + field.name.mid(1),
+                    formatFieldValue(record.fields.value(field.name)));
+        addLine(u"Note"_s, entry.note);
+    } else {
+        addLine(u"Record"_s, describeRecord(record, trackers));
+    }
+    addLine(u"Sync state"_s, name(record.sync.state));
+    return text;
+}
+
+} // namespace daybook

@@ -1,0 +1,104 @@
+#include "app/cli/commands.h"
+#include "app/cli/entrytext.h"
+#include "app/cli/formatting.h"
+#include "app/cli/table.h"
+#include "app/platform/terminal.h"
+#include "app/profile/remindermarks.h"
+#include "models/statistics/figuretext.h"
+#include "models/store/readingquery.h"
+
+#include <QSettings>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString reminderTable(const QList<DueReminder> &reminders, const TrackerList &trackers, QDate today)
+{
+    Table table({{u"REMINDER"_s, Table::Layout::Elided}, {u"DUE SINCE"_s}, {u"LAST ENTRY"_s}});
+    for (const auto &[trackerId, time, lastEntry] : reminders)
+        table.addRow(
+            {trackers.forId(trackerId).title(),
+             u"%1, %2"_s.arg(entryAgeText(time.day, today, QLocale::c()), time.time.toString(u"HH:mm")),
+             lastEntry ? entryAgeText(*lastEntry, today, QLocale::c()) : u"none"_s});
+    return table.toString(terminalWidth());
+}
+
+QJsonObject reminderJson(const DueReminder &reminder, const TrackerList &trackers)
+{
+    return {{u"tracker"_s, trackers.forId(reminder.trackerId).name},
+            {u"trackerId"_s, reminder.trackerId.toString()},
+            {u"day"_s, reminder.time.day.toString(Qt::ISODate)},
+            {u"time"_s, reminder.time.time.toString(u"HH:mm")},
+            {u"lastEntryAt"_s, reminder.lastEntry ? reminder.lastEntry->toString() : QJsonValue()}};
+}
+
+/// Returns the figures of the cards on the window's Today page.
+QString summaryTable(const TrackerOverview &overview)
+{
+    using enum Table::Layout;
+    Table table(
+        {{u"TRACKER"_s, Elided}, {u"FIGURE"_s, Wrapped}, {u"WHEN"_s, Wrapped}, {u"STATUS"_s, Wrapped}});
+    for (const Tracker &tracker : overview.trackers.ordered()) {
+        if (tracker.isArchived())
+            continue;
+        const auto summary = overview.summaries.constFind(tracker.id);
+        const SummaryText text = summary == overview.summaries.cend()
+                                     ? SummaryText()
+                                     : summaryText(tracker, *summary, QLocale::c());
+        table.addRow({tracker.title(), text.value, text.when, text.target});
+    }
+    return table.toString(terminalWidth());
+}
+
+Result<ExitCode> runToday(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
+    const Instant now = context.clock.now();
+    TRY_ASSIGN(const TrackerOverview overview, ReadingQuery(*reader).overview(now));
+    const TrackerList &trackers = overview.trackers;
+    const QDate today = Calendar(overview.settings).dayAt(now);
+    const QSettings preferences(context.paths.settingsPath(), QSettings::IniFormat);
+    const QList<DueReminder> reminders =
+        ReminderMarks(preferences.value(shownRemindersKey).toStringList(), store->account().id)
+            .dueReminders(trackers.listed(), overview.summaries, now, overview.settings.dayStartHour);
+
+    QJsonArray reminderArray;
+    for (const DueReminder &reminder : reminders)
+        reminderArray.append(reminderJson(reminder, trackers));
+    QJsonArray dueArray;
+    for (const DueItem &item : overview.dueItems)
+        dueArray.append(toJson(item, trackers));
+
+    const qsizetype dueCount = reminders.size() + overview.dueItems.size();
+    QString state = u"Nothing is due."_s;
+    if (dueCount > 0)
+        state = (dueCount == 1 ? u"%1 item is due."_s : u"%1 items are due."_s).arg(dueCount);
+    QStringList sections{u"Today is %1. %2\n"_s.arg(QLocale::c().toString(today, u"dddd, yyyy-MM-dd"), state),
+                         reminderTable(reminders, trackers, today), dueItemTable(overview.dueItems, trackers),
+                         summaryTable(overview)};
+    sections.removeAll(QString());
+    context.console.printResult(
+        {{u"day"_s, today.toString(Qt::ISODate)}, {u"reminders"_s, reminderArray}, {u"due"_s, dueArray}},
+        sections.join(u'\n'));
+    if (trackers.listed().isEmpty())
+        context.console.printHint(u"To create a tracker, run 'daybook-cli tracker add --template weight'."_s);
+    else if (!overview.dueItems.isEmpty())
+        context.console.printHint(u"\nTo record the recurring entries, run 'daybook-cli due add --all'."_s);
+    return ExitCode::Success;
+}
+
+} // namespace
+
+void addTodayCommand(Command parent)
+{
+    parent
+        .addCommand("today", "Show what is due, and the state of each tracker", {"", "--json"},
+                    "An entry settles a reminder. 'daybook-cli due' settles a recurring entry.")
+        .setHandler(runToday);
+}
+
+} // namespace daybook
