@@ -30,6 +30,10 @@ QString JournalDrafts::filePath(const RecordId &trackerId) const
     return u"%1/%2.txt"_s.arg(m_folder, trackerId.toString());
 }
 
+QStringList JournalDrafts::fileNames() const { return QDir(m_folder).entryList({u"*.txt"_s}, QDir::Files); }
+
+bool JournalDrafts::isEmpty() const { return fileNames().isEmpty(); }
+
 QString JournalDrafts::text(const RecordId &trackerId) const
 {
     QFile file(filePath(trackerId));
@@ -54,7 +58,7 @@ Result<void> JournalDrafts::setText(const RecordId &trackerId, const QString &te
 Result<void> JournalDrafts::moveTo(const JournalDrafts &target) const
 {
     const QDir folder(m_folder);
-    const QStringList names = folder.entryList({u"*.txt"_s}, QDir::Files);
+    const QStringList names = fileNames();
     for (const QString &name : names) {
         const QString path = QDir(target.m_folder).filePath(name);
         if (!QFile::exists(path) &&

@@ -3,7 +3,7 @@
 #include <DaybookSync/Ids>
 #include <DaybookSync/Result>
 
-#include <QString>
+#include <QStringList>
 
 namespace daybook {
 
@@ -18,6 +18,8 @@ class JournalDrafts
 public:
     JournalDrafts(const ProfilePaths &paths, AccountId account);
 
+    /// Returns true if no tracker has a draft.
+    bool isEmpty() const;
     /// Returns the draft for the tracker \p trackerId, or an empty string if none can be read.
     QString text(const RecordId &trackerId) const;
     /// Replaces the draft for the tracker \p trackerId atomically. An empty \p text removes it.
@@ -30,6 +32,7 @@ public:
 
 private:
     QString filePath(const RecordId &trackerId) const;
+    QStringList fileNames() const;
 
     QString m_folder;
 };

@@ -1,5 +1,6 @@
 #include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
+#include "app/profile/journaldrafts.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
@@ -143,6 +144,27 @@ private Q_SLOTS:
         WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "closeButton")->isVisible());
         QVERIFY(viewState().account.isLocalOnly());
         QCOMPARE(filesContaining(dataFolder().path(), "confidential"), QStringList());
+    }
+
+    void removalAsksBeforeDeletingJournalDraft()
+    {
+        const JournalDrafts drafts(dataFolder(), viewState().account.id);
+        const RecordId journalId = testtrackers::idOf("journal");
+        QVERIFY(drafts.setText(journalId, u"unfinished"_s));
+        const WindowDriver driver(*m_application);
+        driver.trigger("signOutAction");
+        WindowDriver::click(*driver.dialog<SignOutDialog>(), "removeRadioButton");
+        WindowDriver::click(*driver.dialog<SignOutDialog>(), "signOutButton");
+        const auto *dialog = driver.dialog<RemoveDataDialog>();
+        QVERIFY(dialog);
+        WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "removeButton")->isVisible());
+        QVERIFY(driver.showsText(RemoveDataDialog::tr("The removal includes the draft of a journal entry.")));
+        QCOMPARE(drafts.text(journalId), u"unfinished"_s);
+
+        childNamed<QLineEdit>(*dialog, "confirmationEdit")->setText(u"ana"_s);
+        WindowDriver::click(*dialog, "removeButton");
+        WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "closeButton")->isVisible());
+        QVERIFY(drafts.isEmpty());
     }
 
     void resumesRemovalAtStart()

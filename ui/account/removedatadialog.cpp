@@ -66,11 +66,21 @@ RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
 
 void RemoveDataDialog::addDamagedFilesNote()
 {
-    auto *label =
-        new QLabel(tr("The removal includes the damaged database files that Recover Entries kept."), this);
+    addNote(tr("The removal includes the damaged database files that Recover Entries kept."));
+}
+
+void RemoveDataDialog::addJournalDraftNote()
+{
+    addNote(tr("The removal includes the draft of a journal entry."));
+}
+
+void RemoveDataDialog::addNote(const QString &text)
+{
+    auto *label = new QLabel(text, this);
     label->setWordWrap(true);
     auto *mainLayout = qobject_cast<QBoxLayout *>(contentsLayout(*this));
     mainLayout->insertWidget(mainLayout->indexOf(m_textLabel) + 1, label);
+    label->show(); // An open dialog would show it only after the height is calculated.
     setPhase(m_phase, m_textLabel->text()); // Updates the height.
 }
 
@@ -105,6 +115,12 @@ void RemoveDataDialog::warnAboutSignedOutAccount()
     askForConfirmation(
         tr("Daybook cannot check that the server has all entries, because %1 is signed out.").arg(m_username),
         tr("To be safe, cancel, sign in as %1, and remove the data when you sign out.").arg(m_username));
+}
+
+void RemoveDataDialog::warnAboutJournalDraft()
+{
+    askForConfirmation(tr("The server has all saved entries, but drafts are not synced."),
+                       tr("To keep the draft, cancel, open the journal and save the entry."));
 }
 
 void RemoveDataDialog::askForConfirmation(const QString &warning, const QString &advice)

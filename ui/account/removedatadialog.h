@@ -27,6 +27,8 @@ public:
 
     /// Adds a note that the removal also deletes the damaged database files of an earlier recovery.
     void addDamagedFilesNote();
+    /// Adds a note that the removal also deletes the draft of a journal entry.
+    void addJournalDraftNote();
     /// Shows that the comparison has read \p count entries from the server.
     void setComparedCount(qint64 count);
 
@@ -35,6 +37,7 @@ public:
     void warnAboutFailedComparison(const Error &error);
     void warnAboutOfflineMode();
     void warnAboutSignedOutAccount();
+    void warnAboutJournalDraft();
 
     void showRemoving();
     void showRemoved();
@@ -53,6 +56,7 @@ Q_SIGNALS:
 private:
     enum class Phase { Comparing, Confirming, Removing, Incomplete, Finished };
 
+    void addNote(const QString &text);
     void askForConfirmation(const QString &warning, const QString &advice);
     void setPhase(Phase phase, const QString &text, const QString &warning = {});
 

@@ -1,6 +1,7 @@
 #include "app/controllers/account/dataremovalcontroller.h"
 
 #include "app/profile/accountregistry.h"
+#include "app/profile/journaldrafts.h"
 #include "ui/account/removedatadialog.h"
 
 #include <DaybookSync/DatabaseInternals>
@@ -28,6 +29,8 @@ void DataRemovalController::remove(const Account &account)
     if (m_dialog)
         return;
     openDialog(account.username);
+    if (!JournalDrafts(m_paths, account.id).isEmpty())
+        m_dialog->addJournalDraftNote();
     connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
             [this, account] { scheduleRemoval(account, Loss::Confirmed); });
     // If another process has just signed in to the account, the user has not chosen to sign out.
@@ -76,6 +79,8 @@ void DataRemovalController::compare(const Account &account)
                             m_dialog->warnAboutFailedComparison(comparison.error());
                         else if (comparison->unconfirmedCount() > 0)
                             m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
+                        else if (!JournalDrafts(m_paths, account.id).isEmpty())
+                            m_dialog->warnAboutJournalDraft();
                         else
                             scheduleRemoval(account, Loss::Unconfirmed);
                     },

@@ -29,7 +29,8 @@ public:
     ~DataRemovalController() override;
 
     /// Signs out \p account if necessary, and removes its data. Asks for confirmation first, unless
-    /// \p account was signed in when the user chose it and a comparison shows that the server has all data.
+    /// \p account was signed in when the user chose it, has no journal draft, and a comparison shows that the
+    /// server has all data.
     void remove(const Account &account);
     /// Completes the removals that an earlier process left unfinished. Shows the dialog only on failure.
     void resume();
