@@ -52,12 +52,15 @@ Result<RecordInventory> RecordInventory::read(Connection &connection, const QStr
                   [](const Statement &row, const RecordId &id, Contents &contents) {
                       contents.deletions.insert(id, row.number(1));
                   }));
-    TRY(readTable(u"record_history"_s, u"local_id, fields, reason, replaced_at"_s,
+    TRY(readTable(u"record_history"_s, u"local_id, fields, reason, replaced_at, version"_s,
                   [](const Statement &row, const RecordId &id, Contents &contents) {
                       contents.revisions.insert(id, qHash(row.text(1).toUtf8()));
                       // A deletion in the local-only account usually leaves no tombstone.
                       const auto reason = static_cast<RevisionReason>(row.number(2));
-                      if (reason == RevisionReason::Deleted || reason == RevisionReason::BulkInsertUndone)
+                      // Discarding removes a record that has no server version. Its tombstone may be damaged.
+                      const bool isDiscardedCreate = reason == RevisionReason::Discarded && row.isNull(4);
+                      if (reason == RevisionReason::Deleted || reason == RevisionReason::BulkInsertUndone ||
+                          isDiscardedCreate)
                           contents.deletions.insert(id, row.number(3));
                   }));
     // The file may have other collections than the current schema.

@@ -80,6 +80,22 @@ private Q_SLOTS:
         QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
     }
 
+    void discardedRecordIsNotRestoredIfItsTombstoneIsLost()
+    {
+        StoreFixture &f = *m_fixture;
+        const RecordId discarded = f.add(1);
+        const RecordId lost = f.add(2);
+        unwrap(f.records().discardChange(lost));
+        unwrap(f.records().undoDeletions({lost}));
+        unwrap(createOnDay(0));
+        unwrap(f.records().discardChange(discarded));
+        lose(lost);
+        unwrap(execute(*f.connection, u"DELETE FROM record_tombstones"_s));
+        unwrap(offerLostRecords(*f.connection));
+        const QList<LostRecords> found = unwrap(findLostRecords(f.handle(), f.account, {}));
+        QCOMPARE(found.value(0).ids, QSet<RecordId>{lost});
+    }
+
     void lostEditDoesNotReplaceLaterUnsyncedEdit()
     {
         StoreFixture &f = *m_fixture;
