@@ -44,6 +44,22 @@ std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryF
     return {};
 }
 
+/// Finds the value for which findUnlikelyEntries() would mark \p draft after the entries \p earlier. That
+/// function ignores unconfirmed typing errors, which would otherwise make a similar error look usual.
+std::optional<UnusualValue> findRepeatedTypingError(const Tracker &tracker, const EntryFields &draft,
+                                                    const QList<Entry> &earlier)
+{
+    if (earlier.isEmpty())
+        return {};
+    QList<Entry> entries(earlier.crbegin(), earlier.crend());
+    entries.append(Entry{{}, draft});
+    const QList<UnlikelyEntry> unlikely = findUnlikelyEntries(tracker, entries);
+    if (unlikely.isEmpty() || unlikely.last().entry != entries.last() ||
+        unlikely.last().value.reason == UnusualValue::Reason::SamePayment)
+        return {};
+    return unlikely.last().value;
+}
+
 } // namespace
 
 Result<Quantity> checkValue(const TrackerField &field, const Quantity &value)
@@ -78,6 +94,8 @@ Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker, const
     if (original) // The user has confirmed other values.
         checked.m_fields.isConfirmed = false;
     checked.m_question = findUnusualValue(tracker, draft, adjacent);
+    if (!checked.m_question)
+        checked.m_question = findRepeatedTypingError(tracker, checked.m_fields, adjacent.earlier);
     if (!checked.m_question && !original)
         checked.m_question = findSamePayment(tracker, draft, adjacent);
     return checked;

@@ -334,6 +334,7 @@ std::optional<QList<CheckedEntry>> DayGridDialog::checkDays(const QList<EntryFie
         const auto entry = checkDay(all[i].fields, adjacent);
         if (!entry)
             return {};
+        all[i].fields = entry->fields(); // The next days are compared with a confirmed value.
         entries += *entry;
     }
     return entries;

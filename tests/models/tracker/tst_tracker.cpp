@@ -282,6 +282,23 @@ private Q_SLOTS:
                     ->question());
     }
 
+    void questionsSecondTypingErrorUnlessFirstIsConfirmed()
+    {
+        const Tracker tracker = fromTemplate(u"weight"_s);
+        const auto entry = [&tracker](int day, const char *value) {
+            return Entry{{}, entryOf(tracker, QDate(2026, 1, day), {value})};
+        };
+        AdjacentEntries adjacent{.earlier = {entry(2, "724"), entry(1, "72.4")}};
+        const auto questionAbout = [&](const char *value) {
+            return checkEntry(entry(3, value).fields, tracker, adjacent)->question();
+        };
+        QVERIFY(questionAbout("731"));
+        QVERIFY(questionAbout("731")->adjacentValue.number == number("72.4"));
+        QVERIFY(!questionAbout("73.1"));
+        adjacent.earlier.first().fields.isConfirmed = true;
+        QVERIFY(!questionAbout("731"));
+    }
+
     void marksUnlikelyEntries_data()
     {
         QTest::addColumn<QString>("templateId");
