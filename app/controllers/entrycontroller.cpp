@@ -39,6 +39,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int maxLabelSuggestions = 50;
@@ -73,9 +75,58 @@ QString markedPaymentsText(PaymentKind kind, int count)
     return EntryController::tr("%Ln entry(s) marked as spending.", nullptr, count);
 }
 
-/// Describes the effect of reverting \p changes, which must not be empty.
-QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
+/// Describes the effect of reverting \p changes if they merge a tracker or revert a merge. Otherwise returns
+/// an empty string.
+QString revertedMergeText(const QList<RecordChange> &changes, const TrackerList &trackers)
 {
+    for (const RecordChange &change : changes) {
+        if (change.collection != trackerCollection().name || !change.before || !change.after)
+            continue;
+        const Tracker restored = decodeTracker({trackerCollection(), change.id, *change.before});
+        const Tracker replaced = decodeTracker({trackerCollection(), change.id, *change.after});
+        if (replaced.isMerged() && !restored.isMerged())
+            return EntryController::tr("The tracker “%1” is no longer merged into “%2”.")
+                .arg(restored.title(), trackers.forId(replaced.mergedInto).title());
+        if (restored.isMerged() && !replaced.isMerged())
+            return EntryController::tr("The tracker “%1” was merged into “%2”.")
+                .arg(restored.title(), trackers.forId(restored.mergedInto).title());
+    }
+    return {};
+}
+
+/// Describes the effect of reverting \p changes if they only change skipped days. Otherwise returns an empty
+/// string.
+QString revertedSkipText(const QList<RecordChange> &changes, UndoHistory::Direction direction)
+{
+    const auto skipsHabitDay = [](const RecordChange &change) {
+        return change.collection == trackerSettingCollection().name &&
+               change.before.value_or(change.after.value_or(Fields())).get<QString>(u"kind"_s) ==
+                   settingkind::skippedDay;
+    };
+    const auto skipsDueItems = [](const RecordChange &change) {
+        return change.collection == recurrenceCollection().name && change.before && change.after &&
+               differingFields(*change.before, *change.after) == QStringList{u"skipped"_s};
+    };
+    if (changes.size() == 1 && skipsHabitDay(changes.first())) {
+        const bool isSkipped = changes.first().before.value_or(Fields()).contains(u"value"_s);
+        return isSkipped ? EntryController::tr("The day is skipped again.")
+                         : EntryController::tr("The day is no longer skipped.");
+    }
+    if (!std::ranges::all_of(changes, skipsDueItems))
+        return {};
+    return direction == UndoHistory::Direction::Undo
+               ? EntryController::tr("The skipped entries are due again.")
+               : EntryController::tr("The due entries were skipped again.");
+}
+
+/// Describes the effect of reverting \p changes, which must not be empty.
+QString revertedText(const QList<RecordChange> &changes, UndoHistory::Direction direction,
+                     const TrackerList &trackers, const QLocale &locale)
+{
+    if (QString text = revertedMergeText(changes, trackers); !text.isEmpty())
+        return text;
+    if (QString text = revertedSkipText(changes, direction); !text.isEmpty())
+        return text;
     const auto isEntry = [](const RecordChange &change) {
         return change.collection == entryCollection().name;
     };
@@ -530,7 +581,7 @@ void EntryController::revert(UndoHistory::Direction direction)
         TRY(isUndo ? target.undo() : target.redo());
         TRY_ASSIGN(const TrackerList trackers,
                    target.trackers()); // The window may not have a new tracker yet.
-        *text = revertedText(changes, trackers, locale);
+        *text = revertedText(changes, direction, trackers, locale);
         return {};
     };
     const auto recordCount = isUndo ? state.undoRecordCount : state.redoRecordCount;

@@ -1,3 +1,4 @@
+#include "models/store/dueitems.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
@@ -39,6 +40,41 @@ private Q_SLOTS:
         QCOMPARE(storedNotes(*m_application), QStringList{u"first"_s});
         QVERIFY(message->text().contains(u"71"));
         QVERIFY(visibleChildren<QPushButton>(*message).isEmpty());
+    }
+
+    void undoOfMergeNamesBothTrackers()
+    {
+        const Tracker target = testtrackers::simple("Mass");
+        QVERIFY(store().saveTracker(target));
+        const TrackerList trackers = store().trackers().value();
+        QVERIFY(store().mergeTracker(TrackerMapping::identity(trackers.forId(driver().trackerId(u"Weight"_s)),
+                                                              trackers.forId(target.id))));
+        QCOMPARE(messageAfter("undoAction"),
+                 EntryController::tr("The tracker “%1” is no longer merged into “%2”.")
+                     .arg(u"Weight"_s, u"Mass"_s));
+        QCOMPARE(messageAfter("redoAction"),
+                 EntryController::tr("The tracker “%1” was merged into “%2”.").arg(u"Weight"_s, u"Mass"_s));
+    }
+
+    void undoOfSkipNamesDay()
+    {
+        Tracker tracker = store().trackers()->forId(driver().trackerId(u"Weight"_s));
+        tracker.skippedDays.insert(QDate(2026, 1, 5));
+        QVERIFY(store().saveTracker(tracker));
+        QCOMPARE(messageAfter("undoAction"), EntryController::tr("The day is no longer skipped."));
+        QCOMPARE(messageAfter("redoAction"), EntryController::tr("The day is skipped again."));
+    }
+
+    void undoOfSkipNamesDueEntries()
+    {
+        const QDate today = store().today().value();
+        Tracker rent = testtrackers::simple("Rent", TrackerKind::Amount);
+        rent.recurrences.append(
+            {store().newId(), {{testtrackers::entryOf(rent, today, {"900"}), {}, today}}});
+        QVERIFY(store().saveTracker(rent));
+        QVERIFY(store().skipDueItems(dueItems(store(), store().trackers()->forId(rent.id), today).value()));
+        QCOMPARE(messageAfter("undoAction"), EntryController::tr("The skipped entries are due again."));
+        QCOMPARE(messageAfter("redoAction"), EntryController::tr("The due entries were skipped again."));
     }
 
     void restoresUndoneEntryAfterRestart()
@@ -101,6 +137,13 @@ private:
         m_application.reset();
         m_application = std::make_unique<Application>(ProfilePaths(m_folder->filePath(u"data"_s)));
         QVERIFY(m_application->start());
+    }
+
+    /// Triggers the action \p name, and returns the message of the window.
+    QString messageAfter(const char *name) const
+    {
+        driver().trigger(name);
+        return childNamed<InlineMessage>(m_application->window(), "windowMessage")->text();
     }
 
     WindowDriver driver() const { return WindowDriver(*m_application); }
