@@ -42,7 +42,9 @@ public:
     std::optional<double> budget(qsizetype field) const;
     /// Returns true if the items are buckets instead of entries.
     bool hasBars() const { return !isAveraged(m_statistics.tracker.kind); }
-    bool hasAverages() const { return !hasBars() && m_items.size() > 1; }
+    /// Returns true if a line connects the points. A fuel economy is already a mean between two fill-ups.
+    bool connectsPoints() const { return !hasBars() && !m_statistics.relatedTotals.isEmpty(); }
+    bool hasAverages() const { return !hasBars() && !connectsPoints() && m_items.size() > 1; }
     /// Returns true if \p field has a target that is comparable with the points or bars.
     bool hasTarget(qsizetype field) const;
 

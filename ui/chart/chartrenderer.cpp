@@ -248,7 +248,8 @@ void ChartRenderer::paint(QPainter &painter) const
         const QList barLayers{&ChartRenderer::paintBars, &ChartRenderer::paintCumulative,
                               &ChartRenderer::paintTarget};
         const QList pointLayers{&ChartRenderer::paintTarget, &ChartRenderer::paintGoal,
-                                &ChartRenderer::paintPoints, &ChartRenderer::paintAverage};
+                                &ChartRenderer::paintPoints, &ChartRenderer::paintConnection,
+                                &ChartRenderer::paintAverage};
         const auto &layers = m_data.hasBars() ? barLayers : pointLayers;
         for (const auto paintLayer : layers) {
             for (qsizetype series = 0; series < m_data.fields().size(); ++series)
@@ -417,6 +418,18 @@ void ChartRenderer::paintPoints(QPainter &painter, qsizetype series) const
     }
 }
 
+void ChartRenderer::paintConnection(QPainter &painter, qsizetype series) const
+{
+    if (!m_data.connectsPoints())
+        return;
+    QPolygonF line;
+    for (const ChartItem &item : m_data.items()) {
+        if (const auto value = item.values[series])
+            line += QPointF(itemX(item), valueY(*value));
+    }
+    paintLine(painter, line, series);
+}
+
 void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
 {
     if (!m_data.hasAverages())
@@ -441,11 +454,15 @@ void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
         lines.last() += point;
         previousDay = average.day;
     }
+    for (const QPolygonF &line : std::as_const(lines))
+        paintLine(painter, line, series);
+}
+
+void ChartRenderer::paintLine(QPainter &painter, const QList<QPointF> &line, qsizetype series) const
+{
     painter.setPen(QPen(seriesColor(series), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    for (const QPolygonF &line : std::as_const(lines)) {
-        for (qsizetype first = 0; first + 1 < line.size(); first += maxSegmentsPerStroke)
-            painter.drawPolyline(line.mid(first, maxSegmentsPerStroke + 1));
-    }
+    for (qsizetype first = 0; first + 1 < line.size(); first += maxSegmentsPerStroke)
+        painter.drawPolyline(line.mid(first, maxSegmentsPerStroke + 1));
 }
 
 void ChartRenderer::paintCumulative(QPainter &painter, qsizetype series) const

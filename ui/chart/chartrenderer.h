@@ -52,7 +52,9 @@ private:
     void paintGoal(QPainter &painter, qsizetype series) const;
     void paintLevel(QPainter &painter, double value, qreal left, qreal right) const;
     void paintPoints(QPainter &painter, qsizetype series) const;
+    void paintConnection(QPainter &painter, qsizetype series) const;
     void paintAverage(QPainter &painter, qsizetype series) const;
+    void paintLine(QPainter &painter, const QList<QPointF> &line, qsizetype series) const;
     void paintCumulative(QPainter &painter, qsizetype series) const;
     void paintBars(QPainter &painter, qsizetype series) const;
 

@@ -93,6 +93,17 @@ private Q_SLOTS:
         }
     }
 
+    void fuelEconomyHasNoMovingAverage()
+    {
+        const Tracker definition = tracker(TrackerKind::Measurement);
+        TrackerStatistics economy = statistics(definition, entries({6000, 7000, 6500}));
+        QVERIFY(ChartData(economy).hasAverages());
+        economy.relatedTotals.append({definition.fields.first(), Rational(120)});
+        const ChartData data(economy);
+        QVERIFY(data.connectsPoints() && !data.hasAverages());
+        QCOMPARE(data.caption(), QString());
+    }
+
     void ratingAxisSpansWholeScale()
     {
         Tracker mood = tracker(TrackerKind::Measurement);
