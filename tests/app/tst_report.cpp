@@ -12,6 +12,7 @@
 #include "ui/report/reportpreview.h"
 #include "ui/widgets/printabletext.h"
 
+#include <QComboBox>
 #include <QFileDialog>
 #include <QFontDatabase>
 #include <QListWidget>
@@ -276,6 +277,19 @@ private Q_SLOTS:
         QCOMPARE(result.json()["exported"_L1].toInt(), 53);
         QVERIFY(fileContents(path).contains("/MediaBox [0 0 612"));
         QCOMPARE(cli.runCli(arguments + QStringList{u"Secret"_s}).exitCode, 2); // The file exists.
+    }
+
+    void allTimeShowsNoDates()
+    {
+        ReportDialog dialog({}, Calendar(), QDate(2026, 3, 9), ReportRequest());
+        QCOMPARE(childNamed<DateTimeEdit>(dialog, "reportFrom")->text(), QString());
+        QCOMPARE(childNamed<DateTimeEdit>(dialog, "reportTo")->text(), QString());
+        QVERIFY(dialog.request().range == DateRange());
+
+        auto *period = childNamed<QComboBox>(dialog, "reportPeriod");
+        period->setCurrentIndex(period->count() - 1); // Custom
+        QCOMPARE(dialog.request().range.from, QDate(2026, 3, 1));
+        QCOMPARE(dialog.request().range.to, QDate(2026, 3, 9));
     }
 
     void accountChangeClosesDialog()

@@ -224,9 +224,13 @@ void ReportDialog::applyPeriod()
     const DateRange range = m_ranges.value(m_period->currentIndex());
     for (const auto &[edit, day] : {std::pair(m_from, range.from), std::pair(m_to, range.to)}) {
         const QSignalBlocker blocker(edit);
-        edit->setEnabled(isCustom || day.isValid());
         if (day.isValid())
             edit->setDate(day);
+        else if (!isCustom)
+            edit->clear();
+        else if (!edit->isEnabled()) // All Time has cleared the text.
+            edit->setDate(edit->previousValue().date);
+        edit->setEnabled(isCustom || day.isValid());
     }
     scheduleRequest();
 }
