@@ -156,6 +156,20 @@ QString revertedText(const QList<RecordChange> &changes, UndoHistory::Direction 
                                             recordedAtText(entryCollection(), fields, locale));
 }
 
+/// Returns the newest of the entries that exist after reverting \p changes.
+std::optional<EntryFields> newestRevertedEntry(const QList<RecordChange> &changes)
+{
+    std::optional<EntryFields> newest;
+    for (const RecordChange &change : changes) {
+        if (change.collection != entryCollection().name || !change.before)
+            continue;
+        const EntryFields entry = EntryFields::from(*change.before);
+        if (!newest || newest->recordedAt < entry.recordedAt)
+            newest = entry;
+    }
+    return newest;
+}
+
 } // namespace
 
 EntryController::EntryController(AccountSession &session, const MainWindowActions &actions,
@@ -573,21 +587,26 @@ void EntryController::revert(UndoHistory::Direction direction)
 {
     const bool isUndo = direction == UndoHistory::Direction::Undo;
     const UndoState state = store().undoState();
-    // The edit composes the text, because that reads every change.
+    // The edit composes the text and finds the entry, because both read every change.
     const auto text = std::make_shared<QString>();
-    const auto edit = [direction, isUndo, text,
+    const auto entry = std::make_shared<std::optional<EntryFields>>();
+    const auto edit = [direction, isUndo, text, entry,
                        locale = m_window.locale()](EntryStore &target) -> Result<void> {
         const QList<RecordChange> changes = target.changesToRevert(direction);
         TRY(isUndo ? target.undo() : target.redo());
         TRY_ASSIGN(const TrackerList trackers,
                    target.trackers()); // The window may not have a new tracker yet.
         *text = revertedText(changes, direction, trackers, locale);
+        *entry = newestRevertedEntry(changes);
         return {};
     };
     const auto recordCount = isUndo ? state.undoRecordCount : state.redoRecordCount;
-    applyEdit(recordCount, edit, [this, direction, text](const Result<void> &result) {
-        if (reportIfFailed(result))
-            showReverted(*text, direction);
+    applyEdit(recordCount, edit, [this, direction, text, entry](const Result<void> &result) {
+        if (!reportIfFailed(result))
+            return;
+        if (entry->has_value())
+            m_pages.entryPage().showPeriodOf({entry->value()});
+        showReverted(*text, direction);
     });
 }
 
@@ -637,17 +656,31 @@ void EntryController::restoreEntries(const QList<RecordId> &ids)
 {
     applyEdit(
         ids.size(), [ids](EntryStore &target) { return target.restoreEntries(ids); },
-        [this, count = ids.size()](const Result<void> &result) {
+        [this, ids](const Result<void> &result) {
+            if (result)
+                showPeriodOf(ids.mid(0, BulkEditJob::maxSynchronousEntries));
             if (!m_deletedDialog) {
                 reportIfFailed(result);
                 return;
             }
             if (result)
-                m_deletedDialog->showStatus(tr("%Ln entry(s) restored.", nullptr, static_cast<int>(count)));
+                m_deletedDialog->showStatus(
+                    tr("%Ln entry(s) restored.", nullptr, static_cast<int>(ids.size())));
             else if (result.error().kind != ErrorKind::Canceled)
                 m_deletedDialog->showError(errorText(result.error()));
             loadDeletedEntries();
         });
+}
+
+void EntryController::showPeriodOf(const QList<RecordId> &ids)
+{
+    const auto entries = readEntries(store(), ids);
+    if (!entries) // The table reports read errors.
+        return;
+    QList<EntryFields> fields;
+    for (const Entry &entry : *entries)
+        fields += entry.fields;
+    m_pages.entryPage().showPeriodOf(fields);
 }
 
 void EntryController::confirmDiscard(const RecordId &id)

@@ -100,6 +100,7 @@ private:
     void openRecentlyDeleted();
     void loadDeletedEntries();
     void restoreEntries(const QList<RecordId> &ids);
+    void showPeriodOf(const QList<RecordId> &ids);
     void retryRejectedChanges(const QString &errorCode);
     void discardRejectedChanges(const QString &errorCode);
 

@@ -5,6 +5,7 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testtrackers.h"
 #include "ui/entries/recentlydeleteddialog.h"
+#include "ui/pages/periodselector.h"
 
 #include <QComboBox>
 #include <QTableView>
@@ -91,6 +92,29 @@ private Q_SLOTS:
         WAIT_COMPARE(rowCount(), 1);
         keyboard.press(Qt::Key_Return);
         QCOMPARE(store().entries({}, {}, 10).value(), original);
+    }
+
+    void undoAndRestoreShowPeriodOfEntry()
+    {
+        const QDate day = store().today().value().addYears(-2);
+        EntryFields fields = store().entries({}, {}, 1).value().constFirst().fields;
+        fields.recordedAt = day;
+        const RecordId id = store().addEntry(testtrackers::checked(fields)).value();
+        driver().showTracker(u"Weight"_s);
+        auto *selector = m_application->window().findChild<PeriodSelector *>();
+
+        QVERIFY(store().remove(QList<RecordId>{id}));
+        selector->setPreferredLength(PeriodSelector::Month);
+        QVERIFY(!messageAfter("undoAction").isEmpty());
+        QVERIFY(selector->period().range.contains(day));
+
+        QVERIFY(store().remove(QList<RecordId>{id}));
+        selector->setPreferredLength(PeriodSelector::Month);
+        driver().trigger("recentlyDeletedAction");
+        WAIT_COMPARE(rowCount(), 1);
+        WindowDriver::click(*dialog(), "selectAllButton");
+        WindowDriver::click(*dialog(), "restoreButton");
+        QVERIFY(selector->period().range.contains(day));
     }
 
     void restoresLargeTrackerAsOneUndoStep()
