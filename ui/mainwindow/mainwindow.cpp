@@ -293,6 +293,7 @@ void MainWindow::connectPages()
         m_trackerActions->setCurrentTracker(m_pages->currentTrackerId());
     });
     connect(&m_pages->sidebar(), &Sidebar::destinationChanged, m_message, &ResultMessage::clearTransient);
+    connect(m_message, &Toast::coveredHeightChanged, m_pages, &PageArea::setCoveredHeight);
     connect(&m_state, &AccountState::dueRemindersChanged, this, &MainWindow::announceReminders);
 }
 

@@ -28,6 +28,8 @@ bool Toast::event(QEvent *event)
 {
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show)
         place();
+    else if (event->type() == QEvent::HideToParent)
+        Q_EMIT coveredHeightChanged(0);
     return InlineMessage::event(event);
 }
 
@@ -52,6 +54,8 @@ void Toast::place()
     const int height = std::max(heightForWidth(width), minimumSizeHint().height());
     setGeometry(area.center().x() - width / 2, area.bottom() - height, width, height);
     raise();
+    if (!isHidden())
+        Q_EMIT coveredHeightChanged(parentWidget()->height() - y());
 }
 
 void Toast::paintEvent(QPaintEvent *)

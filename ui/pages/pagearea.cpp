@@ -141,6 +141,13 @@ void PageArea::setLookup(const EntryLookup *lookup)
         m_todayPage->setLookup(lookup);
 }
 
+void PageArea::setCoveredHeight(int height)
+{
+    m_coveredHeight = height;
+    if (m_todayPage)
+        m_todayPage->setCoveredHeight(height);
+}
+
 int PageArea::unsavedInputCount() const
 {
     return int{m_entryPage->form().hasUnsavedChanges()} +
@@ -228,6 +235,7 @@ void PageArea::createTodayPage()
 {
     m_todayPage = new TodayPage(m_clock, m_state);
     m_todayPage->setLookup(m_lookup);
+    m_todayPage->setCoveredHeight(m_coveredHeight);
     m_stack->addWidget(m_todayPage);
     auto *dueItems = new DueItemList(m_clock, m_state);
     m_todayPage->addTopWidget(dueItems);

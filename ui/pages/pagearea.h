@@ -41,6 +41,8 @@ public:
     void reset();
     /// Sets the source of labels and earlier values for the forms. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);
+    /// Sets the height in pixels that a message covers at the bottom. See TodayPage::setCoveredHeight().
+    void setCoveredHeight(int height);
     /// Returns the number of pages with unsaved input.
     int unsavedInputCount() const;
 
@@ -96,6 +98,7 @@ private:
 
     Destination m_destination;
     const EntryLookup *m_lookup = nullptr;
+    int m_coveredHeight = 0;
     QString m_lastPageKey; ///< the key of the current account in m_lastPages; empty between accounts
     QVariantMap m_lastPages;
 };

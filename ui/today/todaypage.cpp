@@ -23,6 +23,7 @@ namespace {
 
 /// Creating all cards at once would stall the window for more than 50 ms.
 constexpr int maxNewCardsPerUpdate = 3;
+constexpr QMargins todayPageMargins(24, 18, 24, 18);
 
 /// Returns the most recently used of the \p listed trackers that are not archived, in their original order.
 QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
@@ -81,7 +82,7 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
     auto *contents = new QWidget;
     contents->setBackgroundRole(QPalette::Base);
     auto *column = new QVBoxLayout(contents);
-    column->setContentsMargins(24, 18, 24, 18);
+    column->setContentsMargins(todayPageMargins);
     column->addWidget(m_welcomePage);
     column->addWidget(m_cardPage);
     column->addStretch(1);
@@ -109,6 +110,11 @@ void TodayPage::updateVisibleCards()
 {
     if (isVisible())
         updateCards(CardPositions::Keep);
+}
+
+void TodayPage::setCoveredHeight(int height)
+{
+    widget()->layout()->setContentsMargins(todayPageMargins + QMargins(0, 0, 0, height));
 }
 
 void TodayPage::addTopWidget(QWidget *widget)

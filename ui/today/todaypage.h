@@ -46,6 +46,9 @@ public:
     /// Focuses the input of the card of \p trackerId. Returns false if the tracker has no card.
     bool focusCard(const RecordId &trackerId);
 
+    /// Adds \p height pixels below the cards, so that the last row can be scrolled above a message.
+    void setCoveredHeight(int height);
+
     /// Places \p widget between the title and the cards, and takes ownership of it.
     void addTopWidget(QWidget *widget);
 

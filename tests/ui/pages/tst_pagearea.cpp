@@ -3,9 +3,12 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
+#include "ui/today/todaypage.h"
+#include "ui/today/trackercard.h"
 
 #include <QComboBox>
 #include <QListWidget>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 namespace daybook::tst_pagearea {
@@ -45,6 +48,31 @@ private Q_SLOTS:
         QVERIFY(window().pages().entryPage().showPeriodOf({SyntheticEntrySource::entry(0).fields}));
         QVERIFY(window().pages().entryPage().finishAdding(SyntheticEntrySource::idAt(0)));
         QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 15));
+    }
+
+    void lastCardOfTodayScrollsAboveMessage()
+    {
+        constexpr int cardCount = 12;
+        QStringList names;
+        for (int i = 0; i < cardCount; ++i)
+            names += QString::number(i);
+        m_fixture->setTrackers(names);
+        window().pages().activatePage({Page::Today});
+        const TodayPage *page = window().pages().todayPage();
+        WAIT_COMPARE(visibleChildren<TrackerCard>(*page).size(), cardCount);
+        const auto isLastRowCovered = [&] {
+            QCoreApplication::processEvents();
+            page->verticalScrollBar()->setValue(page->verticalScrollBar()->maximum());
+            const int messageTop = m_fixture->message().mapToGlobal(QPoint()).y();
+            return std::ranges::any_of(
+                visibleChildren<TrackerCard>(*page), [messageTop](const TrackerCard *card) {
+                    return card->mapToGlobal(QPoint(0, card->height())).y() > messageTop;
+                });
+        };
+        m_fixture->message().showSuccess(m_name);
+        WAIT_VERIFY(!isLastRowCovered());
+        m_fixture->message().clear();
+        WAIT_VERIFY(isLastRowCovered()); // The additional space is gone.
     }
 
     void periodIsRollingExceptForBudgets_data()
