@@ -483,7 +483,7 @@ void EntryInputs::updateLabelButtons()
     m_labelButtons->parentWidget()->setHidden(labels.isEmpty());
     int current = -1;
     for (int index = 0; index < labels.size(); ++index) {
-        if (foldCase(labels[index]) == foldCase(m_label->text().trimmed()))
+        if (matchesSuggestedLabel(m_label->text().trimmed(), labels[index]))
             current = index;
     }
     m_labelButtons->setCurrentIndex(current);
@@ -493,7 +493,10 @@ void EntryInputs::updateLabelButtons()
 void EntryInputs::toggleLabel(int index)
 {
     const QString chosen = suggestedLabels(m_tracker).value(index);
-    m_label->setText(foldCase(chosen) == foldCase(m_label->text().trimmed()) ? QString() : chosen);
+    if (matchesSuggestedLabel(m_label->text().trimmed(), chosen))
+        m_label->setText({});
+    else
+        m_label->setText(labelToStore(chosen, m_lookup ? m_lookup->labels(m_tracker.id) : QStringList()));
     m_message->clear();
     if (firstShownInput()->text().isEmpty())
         focusFirstValue();

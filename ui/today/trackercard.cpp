@@ -206,7 +206,8 @@ QString TrackerCard::label() const
 {
     if (!m_label->isHidden())
         return m_label->text().trimmed();
-    return suggestedLabels(m_tracker).value(m_choices->currentIndex());
+    const QString chosen = suggestedLabels(m_tracker).value(m_choices->currentIndex());
+    return m_lookup && !chosen.isEmpty() ? labelToStore(chosen, m_lookup->labels(m_tracker.id)) : chosen;
 }
 
 void TrackerCard::updateInput()

@@ -5,7 +5,7 @@ import {byId, element, renderList, setText, trackerIcon} from './dom.js';
 import {createEditors, reject} from './editors.js';
 import * as store from './store.js';
 import {findDoubts, numberOf} from './summary.js';
-import {Problem, errorText, tr} from './text.js';
+import {Problem, errorText, texts, tr} from './text.js';
 import {currentTimestamp, formatDayAndTime, formatValue, formatValues, hourMs, toTimestamp} from './values.js';
 
 const maxLabelCodePoints = 64;
@@ -195,7 +195,10 @@ export class EntryForm {
     if (this.#state === 'closed' || this.#draft.tracker !== tracker)
       return;
     const usedLabels = [...this.#summary()?.labels ?? [], ...ownLabels];
-    const templateLabels = tracker.subject === 'glucose' ? [tr('fasting'), tr('afterMeal')] : [];
+    // A device with another language may have used the label first. Two texts would split its mean.
+    /** @param {TextKey} key */
+    const templateLabel = key => usedLabels.find(label => texts[key].includes(label)) ?? tr(key);
+    const templateLabels = tracker.subject === 'glucose' ? [templateLabel('fasting'), templateLabel('afterMeal')] : [];
     const labels = [...new Set([...usedLabels, ...templateLabels])];
     renderList('labels', labels.map(value => ({data: value, create: () => element('option', {value})})));
     renderList('label-buttons', labels.slice(0, maxLabelButtons).map(label => ({data: label, create: () => labelButton(label)})));

@@ -159,6 +159,26 @@ QStringList suggestedLabels(const Tracker &tracker)
     return {TrackerTemplates::tr("Fasting"), TrackerTemplates::tr("After Meal")};
 }
 
+bool matchesSuggestedLabel(const QString &label, const QString &suggested)
+{
+    // Only one translation is loaded, so all are listed here.
+    static const QList<QStringList> translations{{u"Fasting"_s, u"공복"_s}, {u"After Meal"_s, u"식후"_s}};
+    for (const QStringList &texts : translations) {
+        if (texts.contains(suggested))
+            return texts.contains(label, Qt::CaseInsensitive);
+    }
+    return label.compare(suggested, Qt::CaseInsensitive) == 0;
+}
+
+QString labelToStore(const QString &suggested, const QStringList &usedLabels)
+{
+    for (const QString &label : usedLabels) {
+        if (matchesSuggestedLabel(label, suggested))
+            return label;
+    }
+    return suggested;
+}
+
 const QList<FuelEconomyUnits> &fuelEconomyUnits()
 {
     static const QList<FuelEconomyUnits> units{

@@ -21,6 +21,11 @@ std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale 
 
 /// Returns the translated labels that the entry form offers as buttons, such as Fasting for glucose.
 QStringList suggestedLabels(const Tracker &tracker);
+/// Returns true if \p label is the \p suggested label in any language of the interface, ignoring case.
+bool matchesSuggestedLabel(const QString &label, const QString &suggested);
+/// Returns the first of \p usedLabels that matches \p suggested, or else \p suggested. Devices with different
+/// languages then store the same label, so that its entries have one mean.
+QString labelToStore(const QString &suggested, const QStringList &usedLabels);
 
 /// The units of a car.
 struct FuelEconomyUnits

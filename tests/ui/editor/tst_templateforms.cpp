@@ -19,11 +19,13 @@ using namespace Qt::StringLiterals;
 
 struct LabelLookup final : EntryLookup
 {
-    QStringList labels(const RecordId &) const override { return {u"Groceries"_s, u"Business"_s, u"Bus"_s}; }
+    QStringList labels(const RecordId &) const override { return usedLabels; }
     AdjacentEntries adjacentEntries(const Tracker &, const EntryTime &, const RecordId &) const override
     {
         return {};
     }
+
+    QStringList usedLabels{u"Groceries"_s, u"Business"_s, u"Bus"_s};
 };
 
 /// Types into the entry form of each template.
@@ -42,6 +44,7 @@ private Q_SLOTS:
     {
         m_saved.clear();
         m_form.reset();
+        m_lookup.usedLabels = LabelLookup().usedLabels;
     }
 
     void savesTypedEntries_data()
@@ -161,6 +164,16 @@ private Q_SLOTS:
         label->setText(u"typed"_s);
         m_form->setDefaultLabel(u"fasting"_s);
         QCOMPARE(label->text(), u"typed"_s);
+    }
+
+    void labelButtonStoresLabelOfOtherLanguageIfInUse()
+    {
+        m_lookup.usedLabels = QStringList{u"식후"_s, u"공복"_s};
+        open(u"glucose"_s);
+        type("95\t ");
+        QCOMPARE(childNamed<ChoiceButtons>(*m_form, "quickEntryLabelButtons")->currentIndex(), 0);
+        type("\r");
+        QCOMPARE(m_saved.value(0).label, u"공복"_s);
     }
 
     void typedDateHasNoTime()

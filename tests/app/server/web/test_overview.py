@@ -150,6 +150,14 @@ class OverviewTest(PhoneTestCase):
         self.assertEqual(self.phone.texts('.today li:last-child button'), [])
         self.assertNotIn('secret', self.phone.stored_text())
 
+    def test_offers_glucose_label_in_language_of_earlier_entries(self):
+        self.add_trackers(Sugar='--template glucose')
+        self.add_on_computer('Sugar', 95, day_at(-1, '07:00'), '--label', '공복')
+        self.sync_both()
+        self.phone.expect_headline('Sugar', '95 mg/dL')
+        self.phone.type('Sugar', '99')
+        self.phone.expect_texts('#label-buttons button', ['공복', 'After Meal'])
+
     def test_counts_entry_once_after_lost_response(self):
         self.add_trackers(Water='--template count')
         # The server stores the entry and lists it, but the phone gets no acknowledgment.
