@@ -108,7 +108,8 @@ const Collection &entryCollection()
         .indexes = {{sortKeyField}, {u"tracker"_s, sortKeyField}, {u"rule"_s}},
         .validate = validateEntry,
         .derivedFields = {{sortKeyField, [](const Fields &fields) { return timeIn(fields).sortKey(); }},
-                          {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}}};
+                          {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}},
+        .aliasId = [](const Fields &fields) { return EntryFields::from(fields).importedRow; }};
     return collection;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Field>
+#include <DaybookSync/Ids>
 
 #include <QMap>
 
@@ -56,6 +57,10 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// does not exist, which is the merge base of such creations. It can be called in any thread.
     Fields (*implicitState)(const Fields &fields) = nullptr;
     QList<DerivedField> derivedFields = {};
+    /// Set this function if a record can stand in for a record with another id. It returns that id, or a null
+    /// id. When the revisions of the deleted record with \p fields are purged, that id gets a local
+    /// tombstone, so that RecordStore::idStates() reports it as deleted. It can be called in any thread.
+    RecordId (*aliasId)(const Fields &fields) = nullptr;
 
     /// Returns the description of the field \p fieldName, or null if there is none.
     const Field *field(const QString &fieldName) const;

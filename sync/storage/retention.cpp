@@ -117,7 +117,10 @@ Result<bool> Retention::purgeHistory(int rows)
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
         for (const RecordId &id : ids) {
+            TRY_ASSIGN(const RecordId alias, unusedAliasOf(id));
             TRY_ASSIGN(const auto purged, m_context.revisions.purgeIfExpired(transaction, id, *expiry));
+            if (purged > 0 && !alias.isNull())
+                TRY(m_context.records.updateTombstone(transaction, alias, 0));
             m_historyPosition = id;
             rows -= purged;
             if (rows <= 0)
@@ -125,6 +128,27 @@ Result<bool> Retention::purgeHistory(int rows)
         }
         return true;
     });
+}
+
+/// Returns the Collection::aliasId of the deleted record \p id. Returns a null id if the record has no alias,
+/// if the alias has a record or a tombstone, or if the deletion has undone a bulk insertion.
+Result<RecordId> Retention::unusedAliasOf(const RecordId &id) const
+{
+    const auto found = m_context.revisions.deletionOf(id);
+    // A damaged revision must not stop the purge.
+    if (!found && found.error().kind == ErrorKind::StoreCorrupt)
+        return RecordId();
+    TRY_ASSIGN(const auto deletion, found);
+    const Collection *collection = deletion ? m_context.schema.find(deletion->collection) : nullptr;
+    if (!collection || !collection->aliasId)
+        return RecordId();
+    const RecordId alias = collection->aliasId(*deletion->before);
+    if (alias.isNull())
+        return alias;
+    TRY_ASSIGN(const auto revisions, m_context.revisions.revisionsOf(id, 1));
+    TRY_ASSIGN(const auto used, m_context.records.usedIds({alias}));
+    const bool isUndone = revisions.first().reason == RevisionReason::BulkInsertUndone;
+    return isUndone || !used.isEmpty() ? RecordId() : alias;
 }
 
 /// Releases some free pages and returns true if the file has shrunk.

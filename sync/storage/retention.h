@@ -45,6 +45,7 @@ private:
     Result<qint64> purgeOperations(Transaction &transaction, OperationState state,
                                    const QList<Candidate> &candidates, int rows);
     Result<bool> purgeHistory(int rows);
+    Result<RecordId> unusedAliasOf(const RecordId &id) const;
     Result<bool> reclaimSpace();
 
     StoreContext &m_context;

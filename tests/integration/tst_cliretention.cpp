@@ -52,6 +52,32 @@ private Q_SLOTS:
         }
     }
 
+    void skipsRowOfPurgedPair()
+    {
+        const QTemporaryDir folder;
+        Installation device(folder.filePath(u"data"_s));
+        const QString file = folder.filePath(u"bank.csv"_s);
+        QVERIFY(overwriteFile(file, "Date,Text,Amount\n2026-02-06,HARDWARE,-43.17\n"));
+        const auto run = [&device](const QString &command, const QStringList &more = {}) {
+            return device.runCli(command.split(u' ') + more + QStringList(u"--json"_s)).json();
+        };
+        run(u"tracker add Home --template money"_s);
+        const QString id = stringField(run(u"add 43.17 --tracker Home --at 2026-02-03"_s), "clientEntryId");
+        const QString importing = u"import --tracker Home --accept --pairs confirm"_s;
+        QCOMPARE(run(importing, {file}).value("changed"_L1).toInt(), 1);
+        QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
+        for (int day = 1; day <= 31; ++day) {
+            device.setClockOffset(std::chrono::days(800 + day));
+            QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+        }
+        QCOMPARE(rowCount(device, u"record_history WHERE collection = 'entries'"_s), 0);
+
+        const QJsonObject report = run(importing, {file});
+        QCOMPARE(report.value("added"_L1).toInt(), 0);
+        QCOMPARE(report.value("deleted"_L1).toInt(), 1);
+        QCOMPARE(run(importing, {file, u"--set"_s, u"again=deleted"_s}).value("added"_L1).toInt(), 1);
+    }
+
 private:
     static qint64 rowCount(const Installation &device, const QString &table)
     {
