@@ -209,6 +209,8 @@ private:
             return {};
 
         m_report.isWritten = true;
+        // A failure only keeps undoImport() from mentioning this file.
+        std::ignore = m_history.recordOverlap(m_input.fingerprint, matcher.matchedIds());
         const qint64 expectedCount = std::exchange(m_report.added, 0) + std::exchange(m_report.changed, 0);
         m_writer->setDestinations(matcher.destinations());
         // Another thread checks and encodes each batch while this thread stores the previous one.
@@ -385,6 +387,7 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         return importFileError(
             Importer::tr("This device has no record of entries from this file. Pass the file "
                          "exactly as it was imported, or delete the entries in the list."));
+    TRY_ASSIGN(const auto overlapping, ImportHistory(database).overlappingIds());
     TRY_ASSIGN(const auto store, EntryStore::open(database));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
@@ -435,6 +438,8 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
                 ++result.reverted;
             else
                 ++result.removed;
+            if (overlapping.contains(change.id))
+                ++result.overlapping;
         }
     }
     if (request.writeEntries) {

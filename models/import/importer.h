@@ -20,7 +20,8 @@ ImportReport importFile(const DatabaseHandle &database, const ImportRequest &req
 struct UndoneImport
 {
     qint64 removed = 0;
-    qint64 reverted = 0; ///< entries that a row has updated or was paired with
+    qint64 reverted = 0;    ///< entries that a row has updated or was paired with
+    qint64 overlapping = 0; ///< removed or reverted entries that another imported file contains too
 };
 
 /// Deletes the entries that this device has added from the file of \p request, and reverts the entries that

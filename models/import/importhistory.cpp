@@ -19,6 +19,8 @@ namespace {
 constexpr qsizetype hashSize = 8;
 constexpr qsizetype idSize = 16;
 constexpr qsizetype journalRecordSize = 2 * hashSize + idSize;
+/// Replaces the fingerprint and the digest in a record of ImportHistory::recordOverlap().
+constexpr QByteArrayView overlapMark("overlap!", hashSize);
 
 Error historyError(const QString &path)
 {
@@ -79,6 +81,40 @@ Result<void> ImportHistory::recordFields(const QByteArray &fingerprint, const QL
     for (const RecordId &id : ids)
         records += fingerprint.first(hashSize) + id.uuid().toRfc4122() + digestOf(id);
     return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
+}
+
+Result<void> ImportHistory::recordOverlap(const QByteArray &fingerprint, const QSet<RecordId> &ids) const
+{
+    if (ids.isEmpty())
+        return {};
+    // Each entry is recorded only once. Otherwise, a growing file would add all its rows with each import.
+    TRY_ASSIGN(const QByteArray records, readJournal(m_journalPath));
+    QSet<RecordId> unrecorded;
+    for (QByteArrayView rest = records; !rest.isEmpty(); rest = rest.sliced(journalRecordSize)) {
+        const RecordId id(QUuid::fromRfc4122(rest.sliced(hashSize, idSize)));
+        if (rest.startsWith(overlapMark) || fingerprint.startsWith(rest.first(hashSize)))
+            unrecorded.remove(id);
+        else if (ids.contains(id))
+            unrecorded.insert(id);
+    }
+    QByteArray added;
+    for (const RecordId &id : std::as_const(unrecorded))
+        added.append(overlapMark).append(id.uuid().toRfc4122()).append(overlapMark);
+    return added.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, added);
+}
+
+Result<QSet<RecordId>> ImportHistory::overlappingIds() const
+{
+    TRY_ASSIGN(const QByteArray records, readJournal(m_journalPath));
+    QSet<RecordId> ids;
+    for (QByteArrayView rest = records; !rest.isEmpty(); rest = rest.sliced(journalRecordSize)) {
+        const RecordId id(QUuid::fromRfc4122(rest.sliced(hashSize, idSize)));
+        if (rest.startsWith(overlapMark))
+            ids.insert(id);
+        else
+            ids.remove(id);
+    }
+    return ids;
 }
 
 Result<QHash<RecordId, QByteArray>> ImportHistory::addedBy(const QByteArray &fingerprint) const

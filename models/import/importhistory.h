@@ -4,6 +4,7 @@
 #include <DaybookSync/RecordChange>
 
 #include <QHash>
+#include <QSet>
 
 namespace daybook {
 
@@ -18,6 +19,11 @@ public:
     Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
     /// Records the fields that the file has added to existing trackers. \p ids come from idOfField().
     Result<void> recordFields(const QByteArray &fingerprint, const QList<RecordId> &ids) const;
+    /// Records that the file with \p fingerprint contains the existing entries \p ids. Ignores the entries
+    /// that no other file has written.
+    Result<void> recordOverlap(const QByteArray &fingerprint, const QSet<RecordId> &ids) const;
+    /// Returns the entries that recordOverlap() has recorded since they were last written.
+    Result<QSet<RecordId>> overlappingIds() const;
     /// Returns a digest for each entry and field that the file with \p fingerprint has written. An added
     /// entry has the digestOf() its fields, an updated entry has their updateDigestOf(), and a paired entry
     /// has the digestOf() its EntryFields::importedRow.

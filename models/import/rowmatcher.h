@@ -28,6 +28,8 @@ public:
     /// Returns the entries from \p first to before \p last that must be stored. Fails like checkEntry(). Can
     /// be called in any thread after match().
     Result<QList<CheckedRow>> checkedRows(qsizetype first, qsizetype last) const;
+    /// Returns the existing entries that a row repeats or resembles.
+    const QSet<RecordId> &matchedIds() const { return m_matchedIds; }
     /// Returns ImportPlan::trackers(), including the fields that income needs.
     const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
 

@@ -349,6 +349,16 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --accept --role 3=value => resemble an existing entry: 2
             A: import FOLDER/1.csv --accept --role 3=value --similar update => added: 0, changed: 2,
             A: import FOLDER/1.csv --accept --role 2=ignore => added: 0, changed: 0, duplicates: 2,)x");
+        row("undo counts the entries that a later file contains", R"x(
+            file 1.csv: Date,Weight (kg)|2026-02-14,71.2|2026-02-15,71.0
+            file 2.csv: Date,Weight (kg)|2026-02-15,71.0|2026-02-16,70.8
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv => added: 0,
+            B: import FOLDER/1.csv --undo --dry-run => 2 entries would be deleted.$
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
+            B: import FOLDER/1.csv --undo => Deleted 2 entries. Another imported file also contains 1 of them.
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
+            B: import FOLDER/2.csv --undo => Deleted 2 entries.$)x");
         row("undo reverts updates and hides their field", R"x(
             file 1.csv: Date,Weight (kg)|2026-02-14,71.2|2026-02-15,71.0
             file 2.csv: Date,Weight (kg),Waist (cm)|2026-02-14,68.4,79|2026-02-15,68.3,79|2026-02-16,68.1,78.5
