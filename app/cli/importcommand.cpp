@@ -93,6 +93,7 @@ QString describeReason(SkippedRow::Reason reason)
     case FailedPayment: return u"failed, canceled or pending payment"_s;
     case Filtered: return u"excluded by the profile"_s;
     case Existing: return u"already exists"_s;
+    case Different: return u"differs from the stored entry, not applied"_s;
     case Deleted: return u"deleted after an earlier import"_s;
     }
     return {};

@@ -140,7 +140,7 @@ Result<void> ExportReader::readJson(QIODevice &device)
     TRY(forEachJsonElement(device, Pass::Entries, [&](const JsonElement &element) {
         return isDefinition(element) ? Result<void>() : append(parseJsonEntry(element));
     }));
-    return flush();
+    return finish();
 }
 
 Result<void> ExportReader::forEachJsonElement(QIODevice &device, Pass pass,
@@ -203,7 +203,7 @@ Result<void> ExportReader::readCsv(const Table &table)
             TRY(m_progress.report({.fraction = double(i) / double(table.rowCount())}));
         TRY(append(parser.parse(table.row(i), trackers)));
     }
-    TRY(flush());
+    TRY(finish());
     std::ignore = m_progress.report({.fraction = 1});
     return {};
 }
@@ -376,9 +376,31 @@ Result<void> ExportReader::flush()
             m_report.accept(entry, outcome == ImportOutcome::Changed);
         else if (outcome == ImportOutcome::Deleted)
             m_report.skip(batch[i].line, SkippedRow::Reason::Deleted, entry);
+        else if (outcome == ImportOutcome::Different)
+            m_report.skip(m_differentLines.emplaceBack(batch[i].line), SkippedRow::Reason::Different, entry);
         else
             m_report.skip(batch[i].line, SkippedRow::Reason::Existing, entry);
     }
+    return {};
+}
+
+/// Stores the last batch. Names the differing rows in a notice, because the list of skipped rows can be full.
+Result<void> ExportReader::finish()
+{
+    TRY(flush());
+    if (m_differentLines.isEmpty())
+        return {};
+    constexpr qsizetype maxListedLines = 10;
+    QStringList lines;
+    for (const QList<qint64> listed = m_differentLines.mid(0, maxListedLines); const qint64 line : listed)
+        lines += QString::number(line);
+    if (m_differentLines.size() > maxListedLines)
+        lines += u"…"_s;
+    m_report.notices +=
+        tr("Rows that differ from their stored entries and are not applied: %L1. Lines: %2. To use the "
+           "values of the file, edit these entries in Daybook, or delete them and import the file again.")
+            .arg(m_differentLines.size())
+            .arg(lines.join(", "_L1));
     return {};
 }
 

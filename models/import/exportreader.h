@@ -52,6 +52,7 @@ private:
     Result<void> checkNewEntry(ImportedEntry &entry);
     Result<void> append(ExportedRow row);
     Result<void> flush();
+    Result<void> finish();
 
     EntryStore &m_store;
     const TrackerList m_trackers; ///< as of the start of the import
@@ -64,6 +65,7 @@ private:
     QList<Record> m_definitions;                ///< from the file
     QHash<RecordId, TrackerMapping> m_mappings; ///< to ImportOptions::tracker, by source
     QHash<RecordId, int> m_occurrences;         ///< of the rows without an id
+    QList<qint64> m_differentLines;             ///< of the rows with ImportOutcome::Different
 };
 
 } // namespace daybook

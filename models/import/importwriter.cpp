@@ -176,8 +176,16 @@ Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
     TRY_ASSIGN(const auto existing, entryToEdit(entry));
     if (existing)
         return Decision{.outcome = ImportOutcome::Changed, .edited = existing};
-    TRY_ASSIGN(const auto id, idToAdd(entry));
-    return id ? Decision{ImportOutcome::Added, *id} : Decision{ImportOutcome::Existing};
+    std::optional<Record> stored;
+    if (entry.id) {
+        TRY_ASSIGN(stored, findRecord(*entry.id));
+    }
+    TRY_ASSIGN(const auto id, idToAdd(entry, stored));
+    if (id)
+        return Decision{ImportOutcome::Added, *id};
+    const bool differs = stored && !stored->deleted && !entry.baseVersion &&
+                         comparedContent(stored->fields) != comparedContent(entry.fields);
+    return Decision{differs ? ImportOutcome::Different : ImportOutcome::Existing};
 }
 
 Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEntry &entry)
@@ -255,14 +263,11 @@ qint64 ImportWriter::countOccurrence(const Fields &fields)
 }
 
 /// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
-/// skipped.
-Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry)
+/// skipped. \p stored is the record with the id of \p entry.
+Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry,
+                                                      const std::optional<Record> &stored)
 {
     const std::optional<RecordId> skipped;
-    std::optional<Record> stored;
-    if (entry.id) {
-        TRY_ASSIGN(stored, findRecord(*entry.id));
-    }
     const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
     const RecordId id = isInUse ? RecordId() : entry.id.value_or(RecordId());
     if (!m_skipDuplicates)

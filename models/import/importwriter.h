@@ -21,9 +21,10 @@ class RecordStore;
 /// The effect of one ImportedEntry.
 enum class ImportOutcome {
     Added,
-    Changed,  ///< an exported unsynced edit was applied
-    Existing, ///< skipped because the account has the entry
-    Deleted,  ///< skipped because the user has deleted the entry
+    Changed,   ///< an exported unsynced edit was applied
+    Existing,  ///< skipped because the account has the entry
+    Different, ///< skipped because the account has the entry with other content
+    Deleted,   ///< skipped because the user has deleted the entry
 };
 
 /// An entry that a row of another application's file adds or updates.
@@ -122,7 +123,7 @@ private:
     Result<Decision> decide(const ImportedEntry &entry);
     Result<Decision> decideForDerivedId(const ImportedEntry &entry);
     Result<void> write(const ImportedEntry &entry, const Decision &decision);
-    Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
+    Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry, const std::optional<Record> &stored);
     QList<RecordChange> takeChanges();
     Result<std::optional<Record>> findRecord(const RecordId &id) const;
     Result<bool> isDuplicate(const ImportedEntry &entry);

@@ -418,6 +418,16 @@ private Q_SLOTS:
             A: add 6:45:18 --tracker Sleep --at 2026-02-02
             A: export FOLDER/sheet.csv --spreadsheet
             B: import FOLDER/sheet.csv --accept => 6:45:18 to 7:30 )x");
+        row("a corrected row of a complete export is reported", R"x(
+            file 1.csv: date,values.value,values.value.unit,trackerId,clientEntryId|2026-02-03,12,,00000000-0000-8000-a3b0-c44298fc1c14,019c2233-0000-7000-8000-000000000001
+            file 2.csv: date,values.value,values.value.unit,trackerId,clientEntryId|2026-02-03,21,,00000000-0000-8000-a3b0-c44298fc1c14,019c2233-0000-7000-8000-000000000001
+            B: import FOLDER/1.csv => added: 1,
+            B: import FOLDER/1.csv => ^(?!.*differ).*line 2: already exists
+            B: import FOLDER/2.csv => added: 0, changed: 0,.*line 2: differs .*not applied: 1. Lines: 2.
+            B: export - => 2026-02-03,.*,12,
+            B: delete NEWEST
+            B: import FOLDER/2.csv => added: 1,
+            B: export - => 2026-02-03,.*,21,)x");
         row("one name for two currencies", R"x(
             A: tracker add Home --kind amount --field Amount:EUR
             A: tracker add Trip --kind amount --field Amount:USD

@@ -256,6 +256,7 @@ QString ImportResultView::reasonText(const SkippedRow &row)
     case FailedPayment: return tr("Failed, canceled or pending payment");
     case Filtered: return tr("Excluded by the profile");
     case Existing: return tr("Already exists");
+    case Different: return tr("Differs from the stored entry, not applied");
     case Deleted: return tr("Deleted after an earlier import");
     }
     return {};

@@ -30,7 +30,7 @@ void ImportReport::skip(SkippedRow row)
     constexpr qsizetype maxExcerptLength = 80; // Long enough for the user to identify the row.
     if (row.isInvalid())
         ++invalid;
-    else if (row.reason == SkippedRow::Reason::Existing)
+    else if (row.reason == SkippedRow::Reason::Existing || row.reason == SkippedRow::Reason::Different)
         ++duplicates;
     else if (row.reason == SkippedRow::Reason::Deleted)
         ++deleted;

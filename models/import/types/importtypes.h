@@ -49,7 +49,8 @@ struct SkippedRow
         FailedPayment,
         Filtered, ///< the profile excludes the row, such as a transfer between the user's accounts
         Existing,
-        Deleted, ///< the user has deleted the entry that an earlier import added
+        Different, ///< the entry with the id of an exported row has other content, and stays as it is
+        Deleted,   ///< the user has deleted the entry that an earlier import added
     };
 
     qint64 line = 0;
@@ -208,7 +209,7 @@ struct ImportReport
     qint64 importedCount() const { return added + changed + restoredTrackers; }
     /// Counts and lists \p row.
     void skip(SkippedRow row);
-    /// Counts and lists the row in \p line as Existing or Deleted, with the time and the value of \p entry.
+    /// Counts and lists the row in \p line as skipped for \p reason, with the time and the value of \p entry.
     void skip(qint64 line, SkippedRow::Reason reason, const EntryFields &entry);
     /// Counts \p entry as added or changed, and appends it to the preview.
     void accept(const EntryFields &entry, bool isChange);
