@@ -647,8 +647,9 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                                          (stored.label == entry.label ||
                                           (isAmount && entry.label.isEmpty() && !entry.note.isEmpty()));
                 // A typed payment is left to matchPairs(), unless the row is its copy from a spreadsheet
-                // export.
-                if (!isImported && paymentOf(tracker, stored))
+                // export, in which the user can have corrected the amount.
+                const bool canBeCorrected = isNamedByFile && hasSameText && resemblance >= SameText;
+                if (!isImported && paymentOf(tracker, stored) && !canBeCorrected)
                     return resemblance == Same && isNamedByFile && hasSameText && values.agree() &&
                            !values.hasAdditional;
                 if (resemblance == SameText)

@@ -428,6 +428,14 @@ private Q_SLOTS:
             B: delete NEWEST
             B: import FOLDER/2.csv => added: 1,
             B: export - => 2026-02-03,.*,21,)x");
+        row("a corrected amount is no second payment", R"x(
+            file sheet.csv: Date,Time,Tracker,Amount (USD),Note|2026-02-03,,Home,21.00,Lunch|2026-02-04,,Home,50.00,
+            B: tracker add Home --template money
+            B: add 12 --tracker Home --at 2026-02-03 --note Lunch
+            B: add 5 --tracker Home --at 2026-02-04
+            B: import FOLDER/sheet.csv --accept => resemble an existing entry: 2\.
+            B: import FOLDER/sheet.csv --accept --similar update => added: 0, changed: 2,
+            B: stats Home --json => "spending": 71,)x");
         row("one name for two currencies", R"x(
             A: tracker add Home --kind amount --field Amount:EUR
             A: tracker add Trip --kind amount --field Amount:USD
