@@ -2,6 +2,8 @@
 
 #include <QCoreApplication>
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {
@@ -57,7 +59,19 @@ EntryFields withPayee(EntryFields entry, const QString &text)
     return entry;
 }
 
-QString payeeKey(const EntryFields &entry) { return descriptionWords(payeeOf(entry)); }
+QString payeeKey(const EntryFields &entry)
+{
+    static const QStringList checkWords =
+        u"check|check no|check number|check paid|chk|cheque|cheque no|chq|chèque|chèque n|scheck|scheck nr|수표"_s
+            .split(u'|');
+    const QString payee = payeeOf(entry);
+    const QString words = descriptionWords(payee);
+    if (!checkWords.contains(words))
+        return words;
+    // A statement does not name the payee of a check, so only the same number means the same payee.
+    const bool hasNumber = std::ranges::any_of(payee, [](QChar c) { return c.isDigit(); });
+    return hasNumber ? payee.simplified().toCaseFolded() : QString();
+}
 
 QString descriptionWords(const QString &text)
 {

@@ -399,6 +399,14 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --template money --accept
             A: edit NEWEST --label Strom
             A: import FOLDER/2.csv => payee had last time: 1\.)x");
+        row("each check has its own payee", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-10,CHECK 1042,-60|2026-02-11,Check,-25|2026-02-12,TIRE CHECK 0533,-7
+            B: tracker add Home --template money
+            B: add 900 --tracker Home --at 2026-01-02 --note "CHECK 1041" --label Rent
+            B: add 80 --tracker Home --at 2026-01-03 --note Check --label Gifts
+            B: add 9 --tracker Home --at 2026-01-04 --note "TIRE CHECK 0417" --label Car
+            B: import FOLDER/1.csv --accept => added: 3,.*payee had last time: 1\.
+            B: stats Home => Car 2 16.00 )x");
         row("a label in the file stays", R"x(
             file 1.csv: Date,Payee,Label,Amount|2026-02-10,Market,Gifts,-7
             B: tracker add Home --template money
