@@ -53,6 +53,17 @@ private Q_SLOTS:
             B: stats Sleep => overall 2 7:30 )x");
         row("two nights begin on one day, and the file has no end", R"x(
             file 1.csv: Start,Asleep (min)|2026-02-03 00:20,420|2026-02-03 23:00,480
+            file 2.csv: Start,Asleep (min)|2026-02-03 23:00,480|2026-02-04 23:30,450
+            B: import FOLDER/1.csv --template sleep --accept => from 2026-02-03 to 2026-02-04.*time of its end
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
+            B: export - --spreadsheet => 07:20\S*,Sleep,7:00, .*07:00\S*,Sleep,8:00, .*07:00\S*,Sleep,7:30,$
+            B: stats Sleep => overall 3 7:30 )x");
+        row("two nights of a known application begin on one day", R"x(
+            file 1.csv: Start;Sleep Quality;Time asleep (seconds)|2026-02-14 00:30:00;81%;25200|2026-02-14 23:30:00;74%;28800
+            B: import FOLDER/1.csv => from 2026-02-14 to 2026-02-15
+            B: stats Sleep => overall 2 7:30 )x");
+        row("two nights have one day, and their times may be no start", R"x(
+            file 1.csv: Date,Asleep (min)|2026-02-03 00:20,420|2026-02-03 23:00,480
             B: import FOLDER/1.csv --template sleep --accept --dry-run => Two nights begin on)x");
         row("the number of the card is no amount", R"x(
             file 1.csv: 2026-01-17,DEBIT,4711,Phone,30.00|2026-01-18,DEBIT,4711,Parking,4.60|2026-01-19,CREDIT,4712,Shoes returned,-20.00

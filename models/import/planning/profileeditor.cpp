@@ -220,7 +220,7 @@ void ProfileEditor::ensureValueRules(int column)
 void ProfileEditor::renameField(ColumnRule &rule, const QString &name)
 {
     for (ColumnRule &other : m_profile.columns) {
-        if (other.role == ColumnRole::Unit && other.field == rule.field)
+        if ((other.role == ColumnRole::Unit || other.role == ColumnRole::Time) && other.field == rule.field)
             other.field = name;
     }
     rule.field = name;

@@ -10,6 +10,8 @@
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -131,6 +133,8 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     for (const QStringList names = m_profile.series(); const QString &series : names)
         chooseTracker(series);
     applyCorrections();
+    if (m_result.origin == Origin::Suggested)
+        dateByDuration();
     if (m_profile.identity == identifyingParts(m_profile.columns))
         m_profile.identity.clear();
 
@@ -434,6 +438,28 @@ void TableMapper::dateByWaking()
         ProfileEditor(m_table, m_columns, m_profile).setRole(int(end - m_columns.begin()), ColumnRole::Time);
 }
 
+/// Works like dateByWaking() if the file has only the start of each night. The name of the column must show
+/// that, because a time in the evening can also be when the user has noted the previous night.
+void TableMapper::dateByDuration()
+{
+    static const QRegularExpression start(uR"(start|begin|\bfrom\b|bed|onset|시작|취침)"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    const auto time = std::ranges::find(m_profile.columns, ColumnRole::Time, &ColumnRule::role);
+    if (time == m_profile.columns.end() || !time->group.isEmpty() || m_profile.find(ColumnRole::TimeOfDay) ||
+        m_result.choices.value(time->column).role || !m_table.header.value(time->column).contains(start))
+        return;
+    if (const ColumnSummary &cells = m_columns.at(time->column);
+        cells.timedDates == 0 || cells.isMostly(cells.morningDates))
+        return;
+    const auto duration = std::ranges::find_if(m_profile.columns, [this](const ColumnRule &rule) {
+        const Tracker tracker = m_result.trackers.value(rule.series).tracker;
+        return isValueRole(rule.role) && rule.until < 0 && tracker.subject() == Subject::Sleep &&
+               rule.key == tracker.fields.first().key && tracker.fields.first().displayUnit() == u"h";
+    });
+    if (duration != m_profile.columns.end())
+        time->field = duration->field;
+}
+
 /// Returns the open tracker, the tracker with the name of \p series, or a tracker for its first value.
 std::optional<MappedTracker> TableMapper::guessTracker(const QString &series)
 {
@@ -705,7 +731,12 @@ void TableMapper::addNotices(const ImportTable &described)
                 tr("The settings for the column “%1” have no effect, because it fills no field.")
                     .arg(described.titleOf(column));
     }
+    const ColumnRule *time = m_profile.find(ColumnRole::Time);
     for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
+        if (isValueRole(rule.role) && time && !time->field.isEmpty() && rule.field == time->field)
+            m_result.notices +=
+                tr("The column “%1” is the start of “%2”, and each entry gets the time of its end.")
+                    .arg(described.titleOf(time->column), rule.field);
         if (isValueRole(rule.role) && rule.until >= 0)
             m_result.notices +=
                 tr("“%1” is the time from the column “%2” to the column “%3”.")

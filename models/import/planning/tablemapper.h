@@ -68,6 +68,7 @@ private:
     void arrangeSeries();
     void chooseTracker(const QString &series);
     void dateByWaking();
+    void dateByDuration();
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();
     void applyFieldChoice(const FieldChoice &choice);

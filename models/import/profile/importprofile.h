@@ -20,7 +20,8 @@ struct ColumnRule
     QString group = {};
     WordMap words = {}; ///< for a value or a Direction
     /// For a value, the name of its field; the numbers of several rules for one field are added. For a Unit,
-    /// the field that it describes, or empty for all fields.
+    /// the field that it describes, or empty for all fields. For a Time, the duration that starts then, if
+    /// the entry gets the time of its end.
     QString field = {};
 
     // These members apply only to isValueRole(). An Ignored column keeps them until it is selected again.

@@ -4,6 +4,7 @@
 #include "models/import/parsers/unitspelling.h"
 #include "models/import/profile/runningbalance.h"
 #include "models/import/readers/importsource.h"
+#include "models/units/unit.h"
 #include "sync/internal/text.h"
 
 #include <QRegularExpression>
@@ -63,6 +64,17 @@ QString takeUnit(QString &name)
         return {};
     name = match.captured(1);
     return match.captured(2);
+}
+
+/// Returns \p value as a duration. Without a \p unit, it is in hours. Returns 0 if \p unit is not a time, or
+/// if \p value is negative or longer than a day.
+Milliseconds lengthWithinDay(const CellValue &value, const QString &unit)
+{
+    std::optional<Milliseconds> length = value.exactDuration;
+    if (const auto toSeconds = conversionBetween(unit.isEmpty() ? u"h"_s : unit, u"s"_s);
+        toSeconds && !length)
+        length = std::chrono::seconds((*toSeconds)(Rational(value.number)).toString(0).toInt());
+    return length && length->count() > 0 && *length <= std::chrono::days(1) ? *length : Milliseconds(0);
 }
 
 } // namespace
@@ -154,6 +166,7 @@ Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, con
     rejectMisplacedSeparators();
     applyBalance(skipsMismatches);
     m_entries.removeIf([this](const RowEntry &entry) { return m_rejectedRows.contains(entry.row); });
+    moveToEnds();
     summarize();
     prepareIdentity();
 
@@ -544,6 +557,24 @@ void ProfileReader::askAboutBalance(const QList<BalanceRow> &rows, const QList<R
     m_report->ask(question);
 }
 
+/// Gives each entry the end of the duration that the rule for the time names. The ids keep the written time.
+void ProfileReader::moveToEnds()
+{
+    const ColumnRule *time = m_profile.find(ColumnRole::Time);
+    if (!time || time->field.isEmpty())
+        return;
+    for (RowEntry &entry : m_entries) {
+        const QList<SeriesField> &fields = m_series.at(entry.series).fields;
+        const CellValues values = valuesOf(entry, m_table.row(entry.row));
+        for (qsizetype i = 0; i < values.size() && entry.hasTimeOfDay; ++i) {
+            if (!values[i] || m_profile.columns[fields[i].rule].field != time->field)
+                continue;
+            m_startTimes.insert(entry.row, entry.identityTime());
+            entry.instant += lengthWithinDay(*values[i], fields[i].unit);
+        }
+    }
+}
+
 void ProfileReader::summarize()
 {
     for (const RowEntry &entry : std::as_const(m_entries)) {
@@ -591,7 +622,8 @@ void ProfileReader::prepareIdentity()
 
 RowKey ProfileReader::selectedKeyOf(const RowEntry &entry, const RowContent &content) const
 {
-    return {m_profile.columns, layoutOf(entry), entry.identityTime(), content.values, content.texts};
+    const Instant time = m_startTimes.value(entry.row, entry.identityTime());
+    return {m_profile.columns, layoutOf(entry), time, content.values, content.texts};
 }
 
 RowKey ProfileReader::keyOf(const RowEntry &entry, const RowContent &content) const
@@ -599,8 +631,8 @@ RowKey ProfileReader::keyOf(const RowEntry &entry, const RowContent &content) co
     const EntryLayout *layout = m_identityLayouts.at(entry.layout);
     if (!layout)
         return selectedKeyOf(entry, content);
-    RowKey key{
-        m_identityProfile.columns, *layout, m_identityTimes.value(entry.row, entry.identityTime()), {}, {}};
+    const Instant time = m_startTimes.value(entry.row, entry.identityTime());
+    RowKey key{m_identityProfile.columns, *layout, m_identityTimes.value(entry.row, time), {}, {}};
     if (m_identityParser.readValues(content.row, *layout, key.values) || !hasAnyValue(key.values) ||
         m_identityParser.readTexts(content.row, *layout, key.texts))
         return selectedKeyOf(entry, content);

@@ -129,6 +129,7 @@ private:
     void applyBalance(bool skipsMismatches);
     void askAboutBalance(const QList<BalanceRow> &rows, const QList<RowEntry *> &entries, bool isNewestFirst);
     void rejectMisplacedSeparators();
+    void moveToEnds();
     void summarize();
     void prepareIdentity();
     void skip(const CsvRow &row, SkippedRow::Reason reason, int column = -1);
@@ -142,6 +143,7 @@ private:
     const RowParser m_identityParser;
     QList<const EntryLayout *> m_identityLayouts; ///< for each layout of m_parser; can be null
     QHash<qint32, Instant> m_identityTimes; ///< by row, if the user has selected other columns for the time
+    QHash<qint32, Instant> m_startTimes;    ///< by row, RowEntry::identityTime() before moveToEnds()
     ImportReport *m_report = nullptr;
     std::vector<TimeReader> m_times; ///< one for each layout
     QList<SourceSeries> m_series;
