@@ -142,6 +142,21 @@ private Q_SLOTS:
         row("a journal gets the days without a mood", R"x(
             file 1.csv: Date,Mood,Text|2026-02-03,4,Sunny|2026-02-04,,Rain
             B: import FOLDER/1.csv --template journal --accept => added: 2,)x");
+        row("a journal has only dates and texts", R"x(
+            file 1.csv: Date,Text|2026-02-03,Sunny day at the lake|2026-02-04,Rain
+            file 2.csv: Date,Text|2026-02-04,Rain|2026-02-05,10 km
+            B: import FOLDER/1.csv --accept => Nothing was imported.*--template journal
+            B: import FOLDER/1.csv --template journal --accept => added: 2,
+            B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1, invalid: 0
+            B: export - --spreadsheet => Tracker,Note \S+,Journal,Sunny day at the lake \S+,Journal,Rain \S+,Journal,10 km$
+            A: tracker add Diary --template journal
+            A: import FOLDER/1.csv --tracker Diary --accept => added: 2,)x");
+        row("a journal gets its first mood in a later file", R"x(
+            file 1.csv: Date,Mood,Text|2026-02-03,,Sunny|2026-02-04,,Rain
+            file 2.csv: Date,Mood,Text|2026-02-04,,Rain|2026-02-05,4,Fog
+            B: import FOLDER/1.csv --template journal --accept => added: 2,
+            B: import FOLDER/2.csv --accept --field Mood=2 => added: 1, changed: 0, duplicates: 1,
+            B: export - --spreadsheet => ,Journal,[^,]+,Fog$)x");
         row("glucose in the other unit", R"x(
             file 1.csv: Date,Glucose|2026-02-14,5.4|2026-02-15,6.1
             B: import FOLDER/1.csv --template glucose --accept => Nothing was imported. Add --unit 2=mmol/L)x");

@@ -74,7 +74,7 @@ QList<ColumnIndex> columnsWhere(const ImportProfile &profile, int table,
 {
     QList<ColumnIndex> columns;
     for (const ColumnRule &rule : profile.columns) {
-        if (isValueRole(rule.role) && matches(rule))
+        if (isValueRole(rule.role) && !rule.isPlaceholder && matches(rule))
             columns.append({table, rule.column, rule.part});
     }
     return columns;

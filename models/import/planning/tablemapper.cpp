@@ -133,6 +133,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     for (const QStringList names = m_profile.series(); const QString &series : names)
         chooseTracker(series);
     applyCorrections();
+    updatePlaceholder();
     if (m_result.origin == Origin::Suggested)
         dateByDuration();
     if (m_profile.identity == identifyingParts(m_profile.columns))
@@ -292,11 +293,19 @@ QString TableMapper::chosenNameOf(const ColumnRule &rule) const
     return fitTrackerName(name.trimmed());
 }
 
+/// Returns the tracker or the template that the user has chosen for the whole file, or else defaultTracker().
+/// A new tracker without a template has no fields.
+Tracker TableMapper::chosenTracker() const
+{
+    Tracker created = templateFor(m_options.templateId);
+    created.name = chosenNameOf({});
+    return findDestination(m_context.trackers, created.name).value_or(created);
+}
+
 /// Returns the name for a duration in the chosen destination.
 QString TableMapper::durationName() const
 {
-    const Tracker tracker =
-        findDestination(m_context.trackers, chosenNameOf({})).value_or(templateFor(m_options.templateId));
+    const Tracker tracker = chosenTracker();
     const auto field = std::ranges::find_if(tracker.fields, &TrackerField::isDuration);
     return field == tracker.fields.end() ? tr("Duration") : field->name;
 }
@@ -305,7 +314,7 @@ QString TableMapper::durationName() const
 void TableMapper::applyStatedUnits(ImportProfile &profile) const
 {
     for (bool isFirst = true; ColumnRule & rule : profile.columns) {
-        if (!isValueRole(rule.role))
+        if (!isValueRole(rule.role) || rule.isPlaceholder)
             continue;
         const ColumnSummary &column = m_columns[rule.column];
         const QString unit =
@@ -458,6 +467,35 @@ void TableMapper::dateByDuration()
     });
     if (duration != m_profile.columns.end())
         time->field = duration->field;
+}
+
+/// Adds a ColumnRule::isPlaceholder if a journal gets only notes, and removes it if the table has a value.
+void TableMapper::updatePlaceholder()
+{
+    QList<ColumnRule> &rules = m_profile.columns;
+    if (std::ranges::any_of(
+            rules, [](const ColumnRule &rule) { return isValueRole(rule.role) && !rule.isPlaceholder; }))
+        rules.removeIf([](const ColumnRule &rule) { return rule.isPlaceholder; });
+    const ColumnRule *note = m_profile.find(ColumnRole::Note);
+    if (!note || !m_profile.series().isEmpty() || m_profile.spendingSign != 0)
+        return;
+    const bool isChosen = !chosenNameOf({}).isEmpty();
+    const Tracker tracker =
+        isChosen ? chosenTracker() : m_context.trackers.forId(m_options.preferredTrackerId);
+    if (!tracker.isJournal())
+        return;
+    // In the series of a deselected column, the user is still asked whether that column fills a field.
+    const auto deselected = std::ranges::find_if(std::as_const(rules), &ColumnRule::describesValue);
+    const ColumnRule placeholder{.headers = note->headers,
+                                 .column = note->column,
+                                 .role = ColumnRole::Value,
+                                 .field = m_table.titleOf(note->column),
+                                 .series = deselected == rules.cend() ? tracker.name : deselected->series,
+                                 .unit = QString(),
+                                 .isPlaceholder = true};
+    rules += placeholder;
+    m_profile.importsNotes = true;
+    m_result.trackers.insert(placeholder.series, MappedTracker{.tracker = tracker, .isChosen = isChosen});
 }
 
 /// Returns the open tracker, the tracker with the name of \p series, or a tracker for its first value.
@@ -668,9 +706,14 @@ void TableMapper::askAboutColumns(const ImportTable &described)
             ask(question);
         }
     }
-    if (!m_result.isUsable)
-        ask(ImportQuestion{ImportQuestion::Topic::ValueColumn, tr("No column with values was found."),
-                           spanAnswers(durationName(), m_columns, described, m_index)});
+    if (!m_result.isUsable) {
+        ImportQuestion question{ImportQuestion::Topic::ValueColumn, tr("No column with values was found."),
+                                spanAnswers(durationName(), m_columns, described, m_index)};
+        const bool canUseTemplate = chosenNameOf({}).isEmpty() || chosenTracker().fields.isEmpty();
+        if (hasRole(ColumnRole::Note) && m_profile.spendingSign == 0 && canUseTemplate)
+            question.answers.append({tr("Import as Journal"), u"template"_s, u"journal"_s});
+        ask(question);
+    }
 
     const bool isComplete = m_result.origin == Origin::Given ||
                             (m_result.origin == Origin::Confirmed && m_profile.name.isEmpty());

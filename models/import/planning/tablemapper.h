@@ -61,6 +61,7 @@ private:
     bool bindConfirmed();
     std::optional<ImportProfile> withDestinations(const ConfirmedProfile &confirmed) const;
     QString chosenNameOf(const ColumnRule &rule) const;
+    Tracker chosenTracker() const;
     QString durationName() const;
     void applyStatedUnits(ImportProfile &profile) const;
     void reviewSavedUnits();
@@ -69,6 +70,7 @@ private:
     void chooseTracker(const QString &series);
     void dateByWaking();
     void dateByDuration();
+    void updatePlaceholder();
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();
     void applyFieldChoice(const FieldChoice &choice);

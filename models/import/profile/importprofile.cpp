@@ -107,6 +107,7 @@ private:
         member(u"group"_s, rule.group);
         member(u"words"_s, rule.words);
         member(u"hasWords"_s, rule.hasWords);
+        member(u"placeholder"_s, rule.isPlaceholder);
         member(u"field"_s, rule.field);
         member(u"series"_s, rule.series);
         member(u"trackerId"_s, rule.trackerId);

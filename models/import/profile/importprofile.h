@@ -40,6 +40,8 @@ struct ColumnRule
     int part = 0;              ///< from 1, the position in a cell such as `124/81`; 0 for the whole cell
     QString durationUnit = {}; ///< `h` or `min` if cells such as `7:30` are durations that start with it
     bool hasWords = false;     ///< a word that `words` lacks is a question instead of an invalid cell
+    /// The rule yields no values. It only provides the series for a table that has nothing but notes.
+    bool isPlaceholder = false;
 
     /// Returns true for a value, and for an Ignored column that was one.
     bool describesValue() const

@@ -158,6 +158,8 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
     };
     QStringView text = cell(row, &rule);
     value.reset();
+    if (rule.isPlaceholder)
+        return true;
     if ((!rule.words.isEmpty() && lookUp(row.cell(rule.column).toString())) || text.isEmpty())
         return true;
     if (rule.until >= 0) {
