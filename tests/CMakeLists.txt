@@ -242,6 +242,7 @@ set_tests_properties(web web_webkit PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 100
 add_test(NAME web_types COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/check-types)
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME completion COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/integration/completion ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 add_subdirectory(bench EXCLUDE_FROM_ALL)
@@ -257,8 +258,8 @@ get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} conformance_postgresql_2 tst_checkcommand tst_copycommand tst_databasetimeout
   tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback)
-# conda-forge lacks the tools for the phone page, PgBouncer, desktop-file-utils and a Qt with libproxy.
-daybook_label_tests(debian web web_webkit web_types tst_postgresql packaging desktop_proxy)
+# conda-forge lacks the tools for the phone page, PgBouncer, desktop-file-utils and a Qt with libproxy. Only Debian gets zsh.
+daybook_label_tests(debian web web_webkit web_types tst_postgresql packaging desktop_proxy completion)
 
 # A test in a folder without a group would never run.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS tst_*.cpp)

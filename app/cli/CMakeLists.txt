@@ -26,7 +26,7 @@ add_library(daybook-cli_objects OBJECT
   statscommand.cpp
   suggestion.cpp suggestion.h
   synccommands.cpp
-  table.cpp table.h
+  texttable.cpp texttable.h
   todaycommand.cpp
   trackercommands.cpp
   unitcommand.cpp)

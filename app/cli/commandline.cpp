@@ -387,10 +387,10 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
     return grammar.invocation;
 }
 
-Completion completeCommandLine(void (*addCommands)(Command program), QStringList words)
+WordCompletion completeCommandLine(void (*addCommands)(Command program), QStringList words)
 {
     const Grammar grammar(addCommands);
-    Completion completion{.prefix = words.takeLast()};
+    WordCompletion completion{.prefix = words.takeLast()};
     if (completion.prefix.startsWith("--"_L1) && completion.prefix.contains(u'=')) {
         words += completion.prefix.section(u'=', 0, 0);
         completion.prefix = completion.prefix.section(u'=', 1);
@@ -417,9 +417,9 @@ Completion completeCommandLine(void (*addCommands)(Command program), QStringList
 
     const std::string valueName = option->get_positional() ? option->get_name() : option->get_type_name();
     if (valueName.ends_with("TRACKER"))
-        completion.source = Completion::Source::Trackers;
+        completion.source = WordCompletion::Source::Trackers;
     else if (valueName == "FILE" || valueName == "DIR")
-        completion.source = Completion::Source::Files;
+        completion.source = WordCompletion::Source::Files;
     for (const QStringList offered = grammar.offeredWords.value(option); const QString &word : offered)
         completion.words.insert(word, {});
     return completion;

@@ -38,7 +38,7 @@ struct Invocation
 };
 
 /// The words that a shell can offer for the last word of a command line.
-struct Completion
+struct WordCompletion
 {
     enum class Source {
         Words,
@@ -206,6 +206,6 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
                                     Console &console);
 
 /// Returns the completion of the last of \p words, which exclude the program name. That word can be empty.
-Completion completeCommandLine(void (*addCommands)(Command program), QStringList words);
+WordCompletion completeCommandLine(void (*addCommands)(Command program), QStringList words);
 
 } // namespace daybook

@@ -39,12 +39,13 @@ QStringList shellWords(const QString &line)
 }
 
 /// Prints each matching word on a line, followed by a tab and its description.
-Result<ExitCode> printCompletion(const CommandContext &context, Completion completion)
+Result<ExitCode> printCompletion(const CommandContext &context, WordCompletion completion)
 {
-    if (completion.source == Completion::Source::Files)
+    if (completion.source == WordCompletion::Source::Files)
         return ExitCode::Failure; // The scripts then let the shell complete a file name.
     // Opening the account would create the file.
-    if (completion.source == Completion::Source::Trackers && QFile::exists(context.paths.databasePath())) {
+    if (completion.source == WordCompletion::Source::Trackers &&
+        QFile::exists(context.paths.databasePath())) {
         TRY_ASSIGN(const auto store, context.openStore());
         TRY_ASSIGN(const TrackerList trackers, store->trackers());
         for (const Tracker &tracker : trackers.listed())
@@ -75,7 +76,8 @@ std::optional<Invocation> completionInvocation(void (*addCommands)(Command progr
     if (words.size() != 2 || words.first() != "--complete"_L1)
         return {};
     const QStringList typed = shellWords(words.last()).mid(1);
-    const Completion completion = typed.isEmpty() ? Completion() : completeCommandLine(addCommands, typed);
+    const WordCompletion completion =
+        typed.isEmpty() ? WordCompletion() : completeCommandLine(addCommands, typed);
     return Invocation{
         [completion](const CommandContext &context) { return printCompletion(context, completion); },
         CommandKind::WithoutHousekeeping, completion.dataFolder};

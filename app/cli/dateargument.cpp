@@ -78,6 +78,9 @@ Error invalidDateError(const QString &expectation, const QString &text)
     QStringList words{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
     for (int day = Qt::Monday; day <= Qt::Sunday; ++day)
         words += QLocale::c().dayName(day).toLower();
+    static const QRegularExpression isoPattern(uR"(^\d{4}-\d\d-\d\d)"_s);
+    if (text.contains(isoPattern) && !QDate::fromString(text.left(10), Qt::ISODate).isValid())
+        return {ErrorKind::InvalidArgument, u"'%1' does not exist in the calendar"_s.arg(text.left(10))};
     Error error = expectedError(expectation, text);
     const QString word = text.simplified().section(u' ', 0, 0);
     if (const QString question = suggestion(word, words); !question.isEmpty() &&

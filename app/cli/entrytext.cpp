@@ -1,7 +1,7 @@
 #include "app/cli/entrytext.h"
 
 #include "app/cli/formatting.h"
-#include "app/cli/table.h"
+#include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
@@ -35,15 +35,16 @@ QString noteCell(const EntryFields &entry)
 }
 
 /// Builds entryTable() with one column for each of \p fields, or with one for all values if there are none.
-Table makeEntryTable(const QList<EntryRow> &rows, const TrackerList &trackers, QList<Table::Column> columns,
-                     bool isOneTracker, const QList<TrackerField> &fields)
+TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &trackers,
+                         QList<TextTable::Column> columns, bool isOneTracker,
+                         const QList<TrackerField> &fields)
 {
-    using enum Table::Layout;
-    columns += Table::Column{u"TRACKER"_s, Elided};
+    using enum TextTable::Layout;
+    columns += TextTable::Column{u"TRACKER"_s, Elided};
     for (const TrackerField &field : fields)
-        columns += Table::Column{field.name.isEmpty() ? u"VALUE"_s : field.name.toUpper(), Right};
+        columns += TextTable::Column{field.name.isEmpty() ? u"VALUE"_s : field.name.toUpper(), Right};
     columns += {{u"VALUE"_s, Wrapped}, {u"LABEL"_s, Elided}, {u"NOTE"_s, Elided}};
-    Table table(columns);
+    TextTable table(columns);
     for (const auto &[key, entry, remark] : rows) {
         const Tracker tracker = trackers.forId(entry.trackerId);
         QStringList cells{key, entry.recordedAt.date().toString(Qt::ISODate), clockText(entry.recordedAt),
@@ -105,15 +106,15 @@ QString entryTable(const QList<EntryRow> &rows, const TrackerList &trackers, con
 {
     if (rows.isEmpty())
         return {};
-    const QList<Table::Column> columns{
-        {keyTitle}, {u"DATE"_s}, {u"TIME"_s}, {remarkTitle, Table::Layout::Wrapped}};
+    const QList<TextTable::Column> columns{
+        {keyTitle}, {u"DATE"_s}, {u"TIME"_s}, {remarkTitle, TextTable::Layout::Wrapped}};
     const int width = terminalWidth();
     const Tracker tracker = trackers.forId(rows.first().entry.trackerId);
     const auto hasUndefinedValues = [&tracker](const EntryRow &row) {
         return !tracker.undefinedValues(row.entry).isEmpty();
     };
     if (isOneTracker && std::ranges::none_of(rows, hasUndefinedValues)) {
-        const Table table = makeEntryTable(rows, trackers, columns, true, tracker.visibleFields());
+        const TextTable table = makeEntryTable(rows, trackers, columns, true, tracker.visibleFields());
         if (table.fits(width))
             return table.toString(width);
     }

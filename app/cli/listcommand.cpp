@@ -2,7 +2,7 @@
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "app/cli/table.h"
+#include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 
 namespace daybook {
@@ -99,7 +99,7 @@ QString entryPageText(const QList<Entry> &entries, const TrackerList &trackers,
 QString otherRecordsText(const QList<Record> &records, const TrackerList &trackers, bool isPlain)
 {
     QString lines;
-    Table table({{u"ID"_s}, {u"SYNC"_s}, {u"TRACKER OR SETTING"_s, Table::Layout::Elided}});
+    TextTable table({{u"ID"_s}, {u"SYNC"_s}, {u"TRACKER OR SETTING"_s, TextTable::Layout::Elided}});
     for (const Record &record : records) {
         if (isPlain)
             lines += toLine(record, trackers);

@@ -1,7 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
 #include "app/cli/sharedoptions.h"
-#include "app/cli/table.h"
+#include "app/cli/texttable.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/trackerview.h"
@@ -178,10 +178,10 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
 /// Aligns the first column of \p rows to the left and the others to the right. The first row is the header.
 QString alignedTable(const QList<QStringList> &rows)
 {
-    QList<Table::Column> columns;
+    QList<TextTable::Column> columns;
     for (const QString &title : rows.first())
-        columns.append({title, columns.isEmpty() ? Table::Layout::Left : Table::Layout::Right});
-    Table table(columns);
+        columns.append({title, columns.isEmpty() ? TextTable::Layout::Left : TextTable::Layout::Right});
+    TextTable table(columns);
     for (const QStringList &row : rows.mid(1))
         table.addRow(row);
     return table.toString();

@@ -1,7 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
-#include "app/cli/table.h"
+#include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "app/profile/remindermarks.h"
 #include "models/statistics/figuretext.h"
@@ -17,7 +17,7 @@ namespace {
 
 QString reminderTable(const QList<DueReminder> &reminders, const TrackerList &trackers, QDate today)
 {
-    Table table({{u"REMINDER"_s, Table::Layout::Elided}, {u"DUE SINCE"_s}, {u"LAST ENTRY"_s}});
+    TextTable table({{u"REMINDER"_s, TextTable::Layout::Elided}, {u"DUE SINCE"_s}, {u"LAST ENTRY"_s}});
     for (const auto &[trackerId, time, lastEntry] : reminders)
         table.addRow(
             {trackers.forId(trackerId).title(),
@@ -38,8 +38,8 @@ QJsonObject reminderJson(const DueReminder &reminder, const TrackerList &tracker
 /// Returns the figures of the cards on the window's Today page.
 QString summaryTable(const TrackerOverview &overview)
 {
-    using enum Table::Layout;
-    Table table(
+    using enum TextTable::Layout;
+    TextTable table(
         {{u"TRACKER"_s, Elided}, {u"FIGURE"_s, Wrapped}, {u"WHEN"_s, Wrapped}, {u"STATUS"_s, Wrapped}});
     for (const Tracker &tracker : overview.trackers.ordered()) {
         if (tracker.isArchived())

@@ -33,7 +33,7 @@ private Q_SLOTS:
         qputenv("XDG_CONFIG_HOME", folder.filePath(u"config"_s).toUtf8());
         const Installation cli(folder.filePath(u"cli"_s));
         const QString cliBackup = folder.filePath(u"cli.daybook"_s);
-        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"from the CLI"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, u"from the CLI"_s}).exitCode, 0);
         QCOMPARE(listSnapshots(ProfilePaths(cli.dataFolder()).databasePath()).size(), 1);
         QCOMPARE(cli.runCli({u"backup"_s, cliBackup}).exitCode, 0);
         QCOMPARE(cli.runCli({u"backup"_s, cliBackup}).exitCode, 2); // The file already exists.
@@ -75,7 +75,7 @@ private Q_SLOTS:
         const QString backup = folder.filePath(u"backup.daybook"_s);
         QStringList ids;
         for (int i = 0; i < 4; ++i)
-            ids += cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"old"_s, u"--json"_s})
+            ids += cli.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, u"old"_s, u"--json"_s})
                        .json()
                        .value(u"clientEntryId")
                        .toString();
@@ -154,7 +154,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const Installation cli(folder.path());
         const ProfilePaths paths(cli.dataFolder());
-        QCOMPARE(cli.runCli({u"add"_s, u"1"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"1"_s}).exitCode, 0);
         QVERIFY(QDir(snapshotFolder(paths.databasePath())).removeRecursively());
         Application application(paths);
         QVERIFY(application.start());
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(paths.databasePath()));
         QVERIFY(!Application(paths).start());
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
-        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"new"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, u"new"_s}).exitCode, 0);
 
         for (const QString &message :
              {restoredEntriesText(1, copyTime), QString()}) { // The tracker is no entry.
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QVERIFY(server.addAccount(u"ana"_s, u"a long password"_s) && server.start());
         const Installation cli(folder.path());
         const ProfilePaths paths(cli.dataFolder());
-        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"precious"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, u"precious"_s}).exitCode, 0);
         QVERIFY(QFile::resize(paths.databasePath(), 0));
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
         const QStringList signIn{u"sign-in"_s,    u"--server"_s, server.url().toString(),
@@ -216,7 +216,7 @@ private Q_SLOTS:
         const QString drive = folder.filePath(u"drive"_s);
         const QString unplugged = folder.filePath(u"unplugged"_s);
         QVERIFY(QDir().mkdir(drive));
-        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"in the snapshot"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, u"in the snapshot"_s}).exitCode, 0);
         QVERIFY(AutomaticBackup(paths, {}).setFolder(drive));
         std::optional<Application> application;
         restart(application, paths);

@@ -217,8 +217,8 @@ private:
         const Installation installation(client.folder.filePath(u"cli"_s));
         QVERIFY(QDir(client.folder.path()).mkdir(u"cli"_s) &&
                 QFile::link(client.folder.path(), installation.dataFolder()));
-        QStringList arguments{u"add"_s, m_input.text(), u"--tracker=Test"_s,
-                              u"--at="_s + m_day.toString(Qt::ISODate), u"--note="_s + m_input.note()};
+        QStringList arguments{u"add"_s, u"Test"_s, m_input.text(), u"--at="_s + m_day.toString(Qt::ISODate),
+                              u"--note="_s + m_input.note()};
         arguments.removeAll(QString());
         const ProcessResult result = installation.runCli(arguments);
         m_message = QString::fromUtf8(result.errorOutput);

@@ -33,7 +33,7 @@ private Q_SLOTS:
         QCOMPARE(
             authenticate(*m_device, u"sign-up --username ana --server "_s + printedLink(u"invite"_s).link()),
             0);
-        QCOMPARE(run(*m_device, u"add 1"_s).exitCode, 0);
+        QCOMPARE(run(*m_device, u"add General 1"_s).exitCode, 0);
     }
 
     void linksOfHomeServerNeedNoOption()

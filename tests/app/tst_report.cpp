@@ -111,9 +111,9 @@ private Q_SLOTS:
     {
         for (const char *command :
              {"tracker add Sugar --field Sugar:mg/dL --formula Half=Sugar/2",
-              "add 95 --tracker Sugar --at 2026-03-02 --label fasting",
-              "add 99 --tracker Sugar --at 2026-03-09 --label fasting --note \"Started new tablets\"",
-              "add 170 --tracker Sugar --at 2026-03-10 --label meal"})
+              "add Sugar 95 --at 2026-03-02 --label fasting",
+              "add Sugar 99 --at 2026-03-09 --label fasting --note \"Started new tablets\"",
+              "add Sugar 170 --at 2026-03-10 --label meal"})
             QCOMPARE(m_cli.runCli(QProcess::splitCommand(QString::fromUtf8(command))).exitCode, 0);
         ReportRequest request{.trackerIds = {store().trackers()->candidatesFor(u"Sugar"_s).constFirst().id},
                               .range = m_march,

@@ -40,7 +40,7 @@ ProcessResult signIn(const Installation &device, const QString &url, int exitCod
 
 QString add(const Installation &device, int value)
 {
-    return run(device, u"add %1 --json"_s.arg(value)).json()["clientEntryId"_L1].toString();
+    return run(device, u"add General %1 --json"_s.arg(value)).json()["clientEntryId"_L1].toString();
 }
 
 /// Returns the values of the current account's entries in ascending order, such as "1 4 20".
@@ -88,7 +88,7 @@ private:
         const QString edited = add(*m_device, 2);
         const QString deleted = add(*m_device, 3);
         run(*m_device, u"sync"_s);
-        run(*m_device, u"edit %1 --value 20"_s.arg(edited));
+        run(*m_device, u"edit %1 20"_s.arg(edited));
         run(*m_device, u"delete "_s + deleted);
         add(*m_device, 4);
     }
@@ -186,7 +186,7 @@ void TestServerMove::uploadsCopyAfterDatabaseLoss()
     run(*m_device, u"sync"_s);
     signIn(other, m_previousAddress->url());
     run(other, u"sync"_s);
-    run(*m_device, u"edit %1 --value 71"_s.arg(id));
+    run(*m_device, u"edit %1 71"_s.arg(id));
     run(*m_device, u"sync"_s);
     const QString lostId = unwrap(AccountManager(paths().database()).current()).serverAccountId;
     if (isSignedOut)
@@ -210,7 +210,7 @@ void TestServerMove::uploadsCopyAfterDatabaseLoss()
     }
     run(*m_device, u"sync"_s);
     if (isSignedOut) { // The pending edit must not reduce the copy to a revision.
-        run(*m_device, u"edit %1 --value 72"_s.arg(id));
+        run(*m_device, u"edit %1 72"_s.arg(id));
         QCOMPARE(run(*m_device, adopt).json()["postponed"_L1].toInt(), 1);
         run(*m_device, u"sync"_s);
     }

@@ -93,7 +93,7 @@ Result<void> runCommandSteps(const QDir &parent, const QDir &programs, qint64 si
                 setup));
     for (const QString &arguments :
          {u"tracker add Glucose --field Glucose:mg/dL"_s, u"tracker add Sensor --field Glucose:mg/dL"_s,
-          u"add 100 --tracker Glucose"_s, u"sync"_s})
+          u"add Glucose 100"_s, u"sync"_s})
         TRY(run("first", arguments, setup));
     TRY(run("second", u"sync"_s, setup));
 

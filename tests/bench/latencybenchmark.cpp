@@ -106,8 +106,8 @@ Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale 
     QElapsedTimer timer;
     Durations arrivals;
     for (int i = 0; i < 3; ++i) {
-        const ProcessResult addResult =
-            otherInstallation.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")});
+        const ProcessResult addResult = otherInstallation.runCli(
+            {QStringLiteral("add"), QStringLiteral("General"), QString::number(i), QStringLiteral("--json")});
         otherInstallation.runCli({QStringLiteral("sync")});
         timer.start();
         if (!waitForSyncState(device, stringField(addResult.json(), "clientEntryId"), "synced"))

@@ -260,7 +260,7 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(u"Subscriptions"_s), u"2 $"_s);
         QCOMPARE(trackers.findByTitle(u"Weight"_s)->fields.constFirst().unit, u"lb"_s);
         QCOMPARE(entryWithNote(laptop(), u"no-tracker"_s).fields.trackerId, defaultTracker().id);
-        run(laptop(), u"add 80 --tracker Weight"_s, 2); // A script for 2.0 means kilograms.
+        run(laptop(), u"add Weight 80"_s, 2); // A script for 2.0 means kilograms.
     }
 
     void reopensNoPeriod()
@@ -311,7 +311,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf(laptop(), u"deleted-here"_s), u"-/3"_s);
         QCOMPARE(stateOf(laptop(), u"deleted-there"_s), u"2/-"_s);
         QCOMPARE(run(laptop(), u"resolve --all --keep theirs"_s)[u"resolved"].toInt(), 3);
-        run(laptop(), u"edit %1 --value 1"_s.arg(entryWithNote(laptop(), u"edited"_s).id.toString()));
+        run(laptop(), u"edit %1 1"_s.arg(entryWithNote(laptop(), u"edited"_s).id.toString()));
         run(laptop(), u"tracker delete Steps --yes"_s);
         run(laptop(), u"sync"_s);
         convertAgain();
@@ -383,7 +383,7 @@ private Q_SLOTS:
     {
         run(laptop(), u"convert"_s);
         run(laptop(), u"tracker rename Weight Mass"_s);
-        run(laptop(), u"edit %1 --value 7"_s.arg(entryWithNote(laptop(), u"stale"_s).id.toString()));
+        run(laptop(), u"edit %1 7"_s.arg(entryWithNote(laptop(), u"stale"_s).id.toString()));
         sync(laptop());
         Installation twin(m_system->path(u"twin"_s));
         install(twin, u"laptop"_s);

@@ -41,9 +41,11 @@ bool SystemFixture::signInOn(const Installation &device) const
                .exitCode == 0;
 }
 
-ProcessResult SystemFixture::add(const QString &value, const QStringList &options) const
+ProcessResult SystemFixture::add(const QString &value, const QStringList &options,
+                                 const QString &tracker) const
 {
-    return client.runCli(QStringList{QStringLiteral("add"), value, QStringLiteral("--json")} + options);
+    return client.runCli(QStringList{QStringLiteral("add"), tracker, value, QStringLiteral("--json")} +
+                         options);
 }
 
 QString SystemFixture::addEntry(const QString &value) const

@@ -18,7 +18,8 @@ public:
     bool isReady() const { return m_ready; }
     QString path(const QString &name) const { return m_folder.filePath(name); }
 
-    ProcessResult add(const QString &value, const QStringList &options = {}) const;
+    ProcessResult add(const QString &value, const QStringList &options = {},
+                      const QString &tracker = QStringLiteral("General")) const;
     /// Adds an entry and returns its id.
     QString addEntry(const QString &value) const;
     ProcessResult sync(const QStringList &options = {}) const;

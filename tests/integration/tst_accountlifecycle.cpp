@@ -223,9 +223,10 @@ void TestAccountLifecycle::r21_copiedFolderSyncsWithoutDuplicates()
     copyFolder(m_system->client.dataFolder(), copy.dataFolder());
     ids += addEntries(5);
     for (int i = 1; i <= 5; ++i)
-        ids += stringField(
-            copy.runCli({QStringLiteral("add"), QString::number(i), QStringLiteral("--json")}).json(),
-            "clientEntryId");
+        ids += stringField(copy.runCli({QStringLiteral("add"), QStringLiteral("General"), QString::number(i),
+                                        QStringLiteral("--json")})
+                               .json(),
+                           "clientEntryId");
     const QStringList sync = {QStringLiteral("sync")};
     QCOMPARE(copy.runCli(sync).exitCode, 5); // Copying the folder does not copy the session.
     QVERIFY(succeeded(signIn(copy, m_system->server, ana, anaPassword)));
@@ -254,7 +255,7 @@ void TestAccountLifecycle::editsInCopiedFolderConflict()
     copyFolder(m_system->client.dataFolder(), copy.dataFolder());
     QVERIFY(succeeded(signIn(copy, m_system->server, ana, anaPassword)));
     const auto edit = [&id](const char *value) {
-        return QStringList{QStringLiteral("edit"), id, QStringLiteral("--value"), QString::fromLatin1(value)};
+        return QStringList{QStringLiteral("edit"), id, QString::fromLatin1(value)};
     };
     QVERIFY(succeeded(m_system->client.runCli(edit("71"))));
     QVERIFY(succeeded(copy.runCli(edit("72"))));
@@ -276,7 +277,7 @@ void TestAccountLifecycle::restoredFolderCatchesUp()
     const QString unsentEntryId = m_system->addEntry(QStringLiteral("4"));
     const QString backup = m_system->path(QStringLiteral("backup"));
     copyFolder(m_system->client.dataFolder(), backup);
-    QVERIFY(succeeded(run("edit", {ids[0], QStringLiteral("--value"), QStringLiteral("71")})));
+    QVERIFY(succeeded(run("edit", {ids[0], QStringLiteral("71")})));
     QVERIFY(succeeded(run("delete", {ids[1]})));
     const QString laterEntryId = m_system->addEntry(QStringLiteral("5"));
     QVERIFY(succeeded(m_system->sync()));
@@ -457,7 +458,7 @@ void TestAccountLifecycle::adoptsLocalEntries()
 
 void TestAccountLifecycle::doesNotCountTrackersAsEntries()
 {
-    const QStringList addTracker{QStringLiteral("add"), QStringLiteral("Weight")};
+    const QStringList addTracker{QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("Weight")};
     const auto status = [this] { return run("status", {QStringLiteral("--json")}).json(); };
     QVERIFY(succeeded(run("tracker", addTracker)));
     QVERIFY(succeeded(run("sign-out")));

@@ -34,7 +34,7 @@ private Q_SLOTS:
     void flushesSnapshotBeforeRotation()
     {
         addSnapshots(7);
-        QCOMPARE(traceCli({u"snapshots"_s, u"--update"_s}), 0);
+        QCOMPARE(traceCli({u"snapshot"_s, u"update"_s}), 0);
         QCOMPARE(stepsOf(u"daily.daybook"_s), durableSteps + QStringList{u"remove other"_s});
     }
 
@@ -43,7 +43,7 @@ private Q_SLOTS:
         addSnapshots(7);
         const QString folder = m_client->dataFolder() + "/daybook3.sqlite.snapshots"_L1;
         const QStringList before = QDir(folder).entryList();
-        QCOMPARE(traceCli({u"snapshots"_s, u"--update"_s}, {u"--inject=fsync,fdatasync:error=EIO"_s}), 1);
+        QCOMPARE(traceCli({u"snapshot"_s, u"update"_s}, {u"--inject=fsync,fdatasync:error=EIO"_s}), 1);
         QCOMPARE(QDir(folder).entryList(), before);
     }
 
@@ -85,7 +85,7 @@ private:
     {
         for (int day = 0; day < count; ++day) {
             m_client->setClockOffset(std::chrono::days(2 * (day - count)));
-            QCOMPARE(m_client->runCli({u"add"_s, u"1"_s}).exitCode, 0);
+            QCOMPARE(m_client->runCli({u"add"_s, u"General"_s, u"1"_s}).exitCode, 0);
         }
     }
 

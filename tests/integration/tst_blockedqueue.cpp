@@ -16,7 +16,7 @@ private Q_SLOTS:
         QVERIFY(client.isReady());
         const QString id = client.addEntry(u"1"_s);
         QCOMPARE(client.sync({u"--fault"_s, u"lose-request"_s}).exitCode, 3);
-        QCOMPARE(client.client.runCli({u"edit"_s, id, u"--value"_s, u"2"_s}).exitCode, 0);
+        QCOMPARE(client.client.runCli({u"edit"_s, id, u"2"_s}).exitCode, 0);
         QCOMPARE(client.sync({u"--fault"_s, u"status=422"_s}).exitCode, 4);
 
         QCOMPARE(client.add(u"3"_s).exitCode, 0);

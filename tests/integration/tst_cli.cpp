@@ -49,26 +49,39 @@ void TestCli::rejectsInvalidInput_data()
         QTest::newRow(label) << arguments << exitCode << QByteArray(expectedText);
     };
     const auto words = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char(' ')); };
-    row("no command", {}, 2, "command");
+    row("noun without a command", words("tracker"), 2, "add, archive");
+    row("mistyped command", words("lsit"), 2, "Did you mean 'list'?");
+    row("mistyped subcommand", words("tracker edti"), 2, "Did you mean 'edit'?");
+    row("command without its noun", words("merge A B"), 2, "Did you mean 'tracker merge'?");
+    row("help for a mistyped command", words("help sinc"), 2, "Did you mean 'sync'?");
+    row("mistyped option", words("list --limt 3"), 2, "Did you mean '--limit'?");
+    row("mistyped day", words("add General 1 --at yesterdy"), 2, "Did you mean 'yesterday'?");
+    row("period as a time", words("add General 1 --at 2026-05"), 2, "yesterday");
+    row("period and limit", words("list --period 2026 --from today"), 2, "--period");
+    row("value before the tracker", words("add 72.4"), 1, "add Weight 72.4");
+    row("tracker as an option", words("add 72.4 --tracker Weight"), 2, "add Weight 72.4");
+    row("tracker missing", words("add"), 2, "TRACKER");
+    row("empty tracker", {QStringLiteral("add"), QString(), QStringLiteral("1")}, 2, "empty");
+    row("text after the value", words("add General 5 apples"), 2, "--note");
     row("unknown command", words("frobnicate"), 2, "frobnicate");
     row("unknown option", words("list --frobnicate"), 2, "frobnicate");
-    row("option of another command", words("add 1 --limit 3"), 2, "--limit");
-    row("value missing", words("add"), 2, "VALUE");
-    row("empty value", {QStringLiteral("add"), QString()}, 2, "must be a number");
-    row("negative value with an option of another command", words("add -5 --limit 3"), 2, "--limit");
-    row("two values", words("add 1 2"), 2, "not expected: 2");
-    row("four decimals", words("add 1.2345"), 2, "3 decimal places");
-    row("not a number", words("add twelve"), 2, "must be a number");
-    row("too large", words("add 1000000000000"), 2, "up to 999999999999.999");
-    row("ambiguous date", words("add 1 --at 01/02/2026"), 2, "RFC 3339");
-    row("invalid date without time", words("add 1 --at 2026-02-30"), 2, "does not exist");
-    row("invalid date with time", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
+    row("option of another command", words("add General 1 --limit 3"), 2, "--limit");
+    row("value missing", words("add General"), 2, "VALUE");
+    row("empty value", {QStringLiteral("add"), QStringLiteral("General"), QString()}, 2, "must be a number");
+    row("negative value with an option of another command", words("add General -5 --limit 3"), 2, "--limit");
+    row("two values", words("add General 1 2"), 2, "takes at most 1");
+    row("four decimals", words("add General 1.2345"), 2, "3 decimal places");
+    row("not a number", words("add General twelve"), 2, "a number, not 'twelve'");
+    row("too large", words("add General 1000000000000"), 2, "up to 999999999999.999");
+    row("ambiguous date", words("add General 1 --at 01/02/2026"), 2, "RFC 3339");
+    row("invalid date without time", words("add General 1 --at 2026-02-30"), 2, "does not exist");
+    row("invalid date with time", words("add General 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
     row("long tracker name", words("tracker add") << QString(65, u'x'), 1, "65 characters");
-    row("entry of an unknown tracker", words("add 1 --tracker Weight"), 1, "tracker add");
+    row("entry of an unknown tracker", words("add Weight 1"), 1, "tracker add --template weight");
     row("ambiguous currency", words("tracker add Cash --field Amount:$"), 2, "CAD");
     row("due item without a rule", words("due add"), 2, "--all");
     row("long note",
-        {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--note"),
+        {QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1"), QStringLiteral("--note"),
          QString(2001, QLatin1Char('x'))},
         1, "note");
     row("unknown subcommand", words("tracker frobnicate"), 2, "tracker --help");
@@ -76,9 +89,9 @@ void TestCli::rejectsInvalidInput_data()
     row("reversed target", words("tracker add Weight --target 9..1"), 2, "minimum");
     row("spending without a currency", words("tracker add Cash --field Amount --spending negative"), 2,
         "currency");
-    row("unknown time zone", words("settings --time-zone Mars"), 2, "Mars");
-    row("no entry id", words("edit 17 --value 3"), 2, "17");
-    row("no such entry", words("edit 0190a4f2-7f2e-4c3a-9d1e-0123456789ab --value 3"), 1, "entry");
+    row("unknown time zone", words("settings edit --time-zone Mars"), 2, "Mars");
+    row("no entry id", words("edit 17 3"), 2, "17");
+    row("no such entry", words("edit 0190a4f2-7f2e-4c3a-9d1e-0123456789ab 3"), 1, "entry");
     row("no such entry to delete", words("delete 0190a4f2-7f2e-4c3a-9d1e-0123456789ab"), 1, "entry");
     row("no such entry to show", words("show 0190a4f2-7f2e-4c3a-9d1e-0123456789ab"), 1, "entry");
     for (const char *commandName : {"retry", "discard", "resend"}) {
@@ -136,10 +149,9 @@ void TestCli::addsEditsAndDeletes()
     QTemporaryDir folder;
     const Installation client(folder.path());
     client.addTracker(QStringLiteral("Weight (kg)"));
-    const ProcessResult addResult =
-        client.runCli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--tracker"),
-                       QStringLiteral("Weight (kg)"), QStringLiteral("--at"),
-                       QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
+    const ProcessResult addResult = client.runCli(
+        {QStringLiteral("add"), QStringLiteral("Weight (kg)"), QStringLiteral("-70.25"),
+         QStringLiteral("--at"), QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
     QVERIFY2(addResult.exitCode == 0, addResult.description());
     const QString id = addResult.json().value(QLatin1String("clientEntryId")).toString();
     QCOMPARE(addResult.json().value(QLatin1String("syncState")).toString(), QStringLiteral("local_only"));
@@ -178,7 +190,7 @@ void TestCli::preservesValuePrecision()
     QFETCH(QByteArray, printed);
     QTemporaryDir folder;
     const Installation client(folder.path());
-    QCOMPARE(client.runCli({QStringLiteral("add"), input}).exitCode, 0);
+    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("General"), input}).exitCode, 0);
     const ProcessResult text = client.runCli({QStringLiteral("list")});
     QVERIFY2(text.output.simplified().split(' ').contains(printed), text.description());
     const ProcessResult json = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
@@ -191,8 +203,8 @@ void TestCli::acceptsNegativeValuesInAnyPosition()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
-    for (const char *line :
-         {"add -5", "add -5 --note x", "add --note x -5", "add --json -5", "add --note -7 -5"}) {
+    for (const char *line : {"add General -5", "add General -5 --note x", "add General --note x -5",
+                             "add General --json -5", "add General --note -7 -5"}) {
         const ProcessResult result = client.runCli(QString::fromLatin1(line).split(QLatin1Char(' ')));
         QVERIFY2(result.exitCode == 0, result.description());
     }
@@ -204,8 +216,7 @@ void TestCli::acceptsNegativeValuesInAnyPosition()
     for (const QJsonValue &entry : entries)
         QCOMPARE(entryNumber(entry), -5.0);
     const QString id = entries.first().toObject().value(QLatin1String("clientEntryId")).toString();
-    const ProcessResult editResult =
-        client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("-6.5")});
+    const ProcessResult editResult = client.runCli({QStringLiteral("edit"), id, QStringLiteral("-6.5")});
     QVERIFY2(editResult.exitCode == 0, editResult.description());
 }
 
@@ -228,8 +239,7 @@ void TestCli::filtersList()
     const Installation client(folder.path());
     client.addTracker(QStringLiteral("Weight"));
     client.addTracker(QStringLiteral("Water"));
-    for (const char *line :
-         {"1 --tracker Weight --note morning", "2 --tracker Weight --note 100%", "3 --tracker Water"})
+    for (const char *line : {"Weight 1 --note morning", "Weight 2 --note 100%", "Water 3"})
         QCOMPARE(client
                      .runCli(QStringList{QStringLiteral("add")} +
                              QString::fromLatin1(line).split(QLatin1Char(' ')))
@@ -244,7 +254,7 @@ void TestCli::filtersList()
     };
     QCOMPARE(count({}), 3);
     QCOMPARE(count({QStringLiteral("--limit"), QStringLiteral("2")}), 2);
-    QCOMPARE(count({QStringLiteral("--tracker"), QStringLiteral("Weight")}), 2);
+    QCOMPARE(count({QStringLiteral("Weight")}), 2);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 1); // by its value
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 4")}), 0);
@@ -262,9 +272,8 @@ void TestCli::sortsListAndFiltersByDate()
     const Installation client(folder.path());
     const auto run = [&client](const QString &line) { return client.runCli(line.split(u' ')); };
     for (const char *line :
-         {"tracker add b", "tracker add A", "tracker add C",
-          "add 2 --at 2026-04-30T23:30:00-10:00 --tracker b",
-          "add 3 --at 2026-05-01T00:30:00+09:00 --tracker A", "add 1 --at 2026-05-02T12:00:00Z --tracker C"})
+         {"tracker add b", "tracker add A", "tracker add C", "add b 2 --at 2026-04-30T23:30:00-10:00",
+          "add A 3 --at 2026-05-01T00:30:00+09:00", "add C 1 --at 2026-05-02T12:00:00Z"})
         QCOMPARE(run(QLatin1String(line)).exitCode, 0);
     const auto trackerNames = [&run](const char *options) {
         QString text;
@@ -294,7 +303,8 @@ void TestCli::reportsUnusableDataFolder()
         folder.filePath(QStringLiteral("data"))); // A file occupies the path of the data folder.
     QVERIFY(blockingFile.open(QIODevice::WriteOnly));
     const ProcessResult result =
-        Installation(folder.path()).runCli({QStringLiteral("add"), QStringLiteral("1")});
+        Installation(folder.path())
+            .runCli({QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1")});
     QCOMPARE(result.exitCode, 1);
     QVERIFY2(result.errorOutput.contains(folder.filePath(QStringLiteral("data")).toUtf8()),
              result.description());
@@ -306,12 +316,13 @@ void TestCli::reportsFileSizeLimitAsDiskFull()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
-    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
+    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1")}).exitCode,
+             0);
     ProcessResult result;
     {
         const FullDisk fullDisk;
         std::signal(SIGXFSZ, SIG_DFL); // The child inherits the default action, as from a shell.
-        result = client.runCli({QStringLiteral("add"), QStringLiteral("2")});
+        result = client.runCli({QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("2")});
     }
     QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("disk"), result.description());
     QVERIFY2(client.runCli({QStringLiteral("verify")}).output.contains("records: 1,"), result.description());
@@ -322,7 +333,8 @@ void TestCli::recoversCorruptDatabase()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
-    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
+    QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1")}).exitCode,
+             0);
     const QString path = client.dataFolder() + QStringLiteral("/daybook3.sqlite");
     const QByteArray garbage(8192, 'x');
     QFile file(path);
@@ -347,7 +359,9 @@ void TestCli::verifyCountsViolations()
     QTemporaryDir folder;
     const Installation client(folder.path());
     for (const char *value : {"1", "2", "3"})
-        QCOMPARE(client.runCli({QStringLiteral("add"), QString::fromLatin1(value)}).exitCode, 0);
+        QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("General"), QString::fromLatin1(value)})
+                     .exitCode,
+                 0);
     const QString connection = QStringLiteral("breaking");
     {
         QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), connection);

@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         const Installation laptop(m_system->path(u"laptop"_s));
         QVERIFY(m_system->signInOn(laptop));
-        const ProcessResult changed = cli("password", "a long password\na new password\n");
+        const ProcessResult changed = cli("change-password", "a long password\na new password\n");
         QVERIFY2(changed.exitCode == 0, changed.description());
         QCOMPARE(m_system->sync().exitCode, 0);
         const ProcessResult ended = laptop.runCli({u"device"_s, u"list"_s});
@@ -54,7 +54,7 @@ private Q_SLOTS:
     void reportsCredentialsOfLostDevice_data()
     {
         QTest::addColumn<QByteArray>("command");
-        QTest::newRow("password") << "password --json"_ba;
+        QTest::newRow("password") << "change-password --json"_ba;
         QTest::newRow("sign-out") << "device sign-out DEVICE --json"_ba;
     }
 
@@ -153,9 +153,9 @@ private Q_SLOTS:
         const auto row = [](const char *message, const char *command, const char *input, int exitCode) {
             QTest::newRow(message) << QByteArray(command) << QByteArray(input) << exitCode;
         };
-        row("current password is incorrect", "password", "wrong\na new password\n", 1);
-        row("must have at least", "password", "a long password\nshort\n", 1);
-        row("No new password was given", "password", "a long password\n", 2);
+        row("current password is incorrect", "change-password", "wrong\na new password\n", 1);
+        row("must have at least", "change-password", "a long password\nshort\n", 1);
+        row("No new password was given", "change-password", "a long password\n", 2);
         row("administrator to reset it", "sign-in", "wrong\n", 5);
         row("No device has the id", "device sign-out current", "", 1);
         row("No API token has the name", "token revoke Scale", "", 1);

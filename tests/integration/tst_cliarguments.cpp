@@ -30,13 +30,13 @@ private Q_SLOTS:
         const auto row = [](const char *line, double value, const char *note) {
             QTest::newRow(line) << QString::fromLatin1(line) << value << QString::fromLatin1(note);
         };
-        row("--json --note x add 1", 1, "x");
-        row("--note list add --json -2", -2, "list");
-        row("add -.5 --json", -0.5, "");
-        row("add --note= 3 --json", 3, "");
-        row("add --note=a=b 3 --json", 3, "a=b");
-        row("add 1 --note --help --json", 1, "--help");
-        row("add 1 --note first --note [a,b] --json", 1, "[a,b]");
+        row("--json --note x add General 1", 1, "x");
+        row("--note list add --json General -2", -2, "list");
+        row("add General -.5 --json", -0.5, "");
+        row("add General --note= 3 --json", 3, "");
+        row("add General --note=a=b 3 --json", 3, "a=b");
+        row("add General 1 --note --help --json", 1, "--help");
+        row("add General 1 --note first --note [a,b] --json", 1, "[a,b]");
     }
 
     void parsesOptionsInAnyPosition()
@@ -80,10 +80,22 @@ private Q_SLOTS:
             const int maxLines = command == "import"_L1 ? 65 : 45; // It has an option for each answer.
             QVERIFY2(help.output.contains("--data") && help.output.count('\n') < maxLines, help.output);
             QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
+            QCOMPARE(run("help "_L1 + command).output, help.output);
         }
-        QCOMPARE(commandCount, 41);
+        QCOMPARE(commandCount, 43);
         QVERIFY(run(u"--help-all"_s).output.contains("--account-id"));
-        QVERIFY(run(u"list -v"_s).output.startsWith("daybook-cli "));
+        QVERIFY(run(u"list --version"_s).output.startsWith("daybook-cli "));
+    }
+
+    void printsShortHelpWithoutArguments()
+    {
+        const ProcessResult result = run({});
+        QCOMPARE(result.exitCode, 0);
+        QVERIFY2(result.output.contains("daybook-cli add Weight 72.4") && result.output.count('\n') < 20,
+                 result.output);
+        QCOMPARE(run(u"help"_s).output, run(u"--help"_s).output);
+        QCOMPARE(run(u"help tracker edit"_s).output, run(u"tracker edit -h"_s).output);
+        QCOMPARE(run(u"--json"_s).exitCode, 2);
     }
 
     void parsesTime_data()
@@ -108,34 +120,11 @@ private Q_SLOTS:
     {
         QFETCH(QString, text);
         QFETCH(QString, expected);
-        const ProcessResult result = m_client->runCli({u"add"_s, u"1"_s, u"--json"_s, u"--at"_s, text});
+        const ProcessResult result =
+            m_client->runCli({u"add"_s, u"General"_s, u"1"_s, u"--json"_s, u"--at"_s, text});
         QCOMPARE(result.exitCode, expected.isEmpty() ? 2 : 0);
         QCOMPARE(stringField(result.json(), "date"), expected.section(u'T', 0, 0));
         QCOMPARE(stringField(result.json(), "time"), expected.contains(u'T') ? expected : QString());
-    }
-
-    void resolvesIdPrefix_data()
-    {
-        QTest::addColumn<QString>("prefix");
-        QTest::addColumn<int>("exitCode");
-        QTest::addColumn<int>("value");
-        QTest::newRow("shortest") << u"ffff"_s << 0 << 3;
-        QTest::newRow("odd length, upper case") << u"ABCD2"_s << 0 << 2;
-        QTest::newRow("with hyphen") << u"abcd1111-00"_s << 0 << 1;
-        QTest::newRow("ambiguous") << u"abcd"_s << 2 << 0;
-        QTest::newRow("too short") << u"fff"_s << 2 << 0;
-        QTest::newRow("unknown") << u"abce"_s << 1 << 0;
-    }
-
-    void resolvesIdPrefix()
-    {
-        QFETCH(QString, prefix);
-        QVERIFY(
-            addEntriesWithIds({"abcd1111-0000-4000-8000-000000000000", "abcd2222-0000-4000-8000-000000000000",
-                               "ffffffff-0000-4000-8000-000000000000"}));
-        const ProcessResult result = run(u"show --json "_s + prefix);
-        QTEST(result.exitCode, "exitCode");
-        QTEST(qRound(entryNumber(result.json())), "value");
     }
 
     void listReportsTruncation_data()
@@ -160,7 +149,7 @@ private Q_SLOTS:
             csv += "2026-04-03," + QByteArray::number(value) + '\n';
         QCOMPARE(run(u"import - --accept"_s, csv).exitCode, 0);
 
-        const ProcessResult text = run(u"list "_s + options);
+        const ProcessResult text = run(u"list --plain "_s + options);
         const QByteArrayList lines = text.output.trimmed().split('\n');
         QCOMPARE(lines.size(), listedCount);
         QCOMPARE(QSet(lines.begin(), lines.end()).size(), listedCount);
@@ -170,7 +159,7 @@ private Q_SLOTS:
         QCOMPARE(json["hasMore"_L1], QJsonValue(listedCount < entryCount));
     }
 
-    void acceptsUniqueStartOrEndOfId_data()
+    void acceptsUniqueEndOfId_data()
     {
         QTest::addColumn<QString>("abbreviation");
         QTest::addColumn<int>("exitCode");
@@ -178,14 +167,13 @@ private Q_SLOTS:
         QTest::newRow("end") << u"aaa1"_s << 0 << 1;
         QTest::newRow("end with hyphen, uppercase") << u"0-00000000AAA2"_s << 0 << 2;
         QTest::newRow("odd length") << u"0aaa2"_s << 0 << 2;
-        QTest::newRow("start") << u"bbbb0"_s << 0 << 3;
-        QTest::newRow("shared start") << u"01970000"_s << 2 << 0;
-        QTest::newRow("start of one id, end of another") << u"bbbb"_s << 2 << 0;
+        QTest::newRow("start") << u"bbbb0"_s << 1 << 0;
+        QTest::newRow("start of one id, end of another") << u"bbbb"_s << 0 << 4;
         QTest::newRow("middle") << u"7000"_s << 1 << 0;
         QTest::newRow("too short") << u"aa1"_s << 2 << 0;
     }
 
-    void acceptsUniqueStartOrEndOfId()
+    void acceptsUniqueEndOfId()
     {
         QFETCH(QString, abbreviation);
         QVERIFY(addEntriesWithIds(
@@ -196,19 +184,34 @@ private Q_SLOTS:
         QTEST(qRound(entryNumber(shown.json())), "value");
     }
 
+    void ambiguousIdListsCandidatesAndChangesNothing()
+    {
+        QVERIFY(addEntriesWithIds(
+            {"01970000-0000-7000-8000-000001abcdef", "01970000-0000-7000-8000-000011abcdef"}));
+        const QByteArray before = run(u"list --json"_s).output;
+        for (const QString &command : {u"delete 1abcdef"_s, u"edit cdef 9"_s}) {
+            const ProcessResult result = run(command);
+            QCOMPARE(result.exitCode, 2);
+            QVERIFY2(result.errorOutput.contains(
+                         "000001abcdef for 1 in General on Fri 2026-05-01; 000011abcdef for 2 in"),
+                     result.errorOutput);
+        }
+        QCOMPARE(run(u"list --json"_s).output, before);
+    }
+
     void listsRevisionsOfDeletedEntry()
     {
-        const QString prefix = QString::fromUtf8(run(u"add 70"_s).output.left(8));
-        QVERIFY(run(u"history "_s + prefix).output.contains("no earlier revisions"));
-        QCOMPARE(run(u"edit --value 71 "_s + prefix).exitCode, 0);
-        QCOMPARE(run(u"delete "_s + prefix).exitCode, 0);
+        const QString id = run(u"add General 70"_s).confirmedId();
+        QVERIFY(run(u"history "_s + id).output.contains("no earlier revisions"));
+        QCOMPARE(run(u"edit %1 71"_s.arg(id)).exitCode, 0);
+        QCOMPARE(run(u"delete "_s + id).exitCode, 0);
 
         QStringList revisions;
-        const QJsonObject json = run(u"history --json "_s + prefix).json();
+        const QJsonObject json = run(u"history --json "_s + id).json();
         for (const QJsonValue &revision : json["revisions"_L1].toArray())
             revisions += u"%1 %2"_s.arg(stringField(revision, "reason")).arg(qRound(entryNumber(revision)));
         QCOMPARE(revisions, (QStringList{u"deleted 71"_s, u"edited 70"_s}));
-        QCOMPARE(run(u"history "_s + prefix).output.count('\n'), 2);
+        QCOMPARE(run(u"history "_s + id).output.count('\n'), 3); // with the header
     }
 
     void exportsToStandardOutput_data()
@@ -223,7 +226,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, options);
         QFETCH(QString, fileName);
-        QCOMPARE(run(u"add 72.4 --note a\x1bz"_s).exitCode, 0);
+        QCOMPARE(run(u"add General 72.4 --note a\x1bz"_s).exitCode, 0);
         const QString path = m_folder->filePath(fileName);
         QCOMPARE(m_client->runCli({u"export"_s, path}).output, QByteArray("Exported 1 entry.\n"));
         const ProcessResult result = run(u"export - "_s + options);

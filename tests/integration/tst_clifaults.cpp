@@ -26,8 +26,7 @@ private Q_SLOTS:
 private:
     bool editValue(const QString &id, const QString &value) const
     {
-        return m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), value})
-                   .exitCode == 0;
+        return m_system->client.runCli({QStringLiteral("edit"), id, value}).exitCode == 0;
     }
 
     std::unique_ptr<SystemFixture> m_system;
@@ -228,8 +227,8 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
         {QStringLiteral("tracker"), QStringLiteral("add"), QStringLiteral("unspeakable-tracker")});
     QCOMPARE(m_system->sync().exitCode, 0);
     m_system->add(QStringLiteral("765432.125"),
-                  {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--tracker"),
-                   QStringLiteral("unspeakable-tracker")});
+                  {QStringLiteral("--note"), QStringLiteral("unspeakable-note")},
+                  QStringLiteral("unspeakable-tracker"));
     m_system->sync(fault("lose-reply,times=1")); // This run may already retry the operation.
     QCOMPARE(m_system->sync().exitCode, 0);
     m_system->addEntry(QStringLiteral("2"));

@@ -41,13 +41,13 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         Installation device(folder.path());
         const QString id =
-            stringField(device.runCli({u"add"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
+            stringField(device.runCli({u"add"_s, u"General"_s, u"1"_s, u"--json"_s}).json(), "clientEntryId");
         QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
         QCOMPARE(rowCount(device, u"record_history"_s), 1);
 
         for (int day = 1; day <= 31; ++day) {
             device.setClockOffset(std::chrono::days(800 + day));
-            QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+            QCOMPARE(device.runCli({u"add"_s, u"General"_s, u"2"_s}).exitCode, 0);
             QCOMPARE(rowCount(device, u"record_history"_s), day <= 30 ? 1 : 0);
         }
     }
@@ -62,13 +62,13 @@ private Q_SLOTS:
             return device.runCli(command.split(u' ') + more + QStringList(u"--json"_s)).json();
         };
         run(u"tracker add Home --template money"_s);
-        const QString id = stringField(run(u"add 43.17 --tracker Home --at 2026-02-03"_s), "clientEntryId");
+        const QString id = stringField(run(u"add Home 43.17 --at 2026-02-03"_s), "clientEntryId");
         const QString importing = u"import --tracker Home --accept --pairs confirm"_s;
         QCOMPARE(run(importing, {file}).value("changed"_L1).toInt(), 1);
         QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
         for (int day = 1; day <= 31; ++day) {
             device.setClockOffset(std::chrono::days(800 + day));
-            QCOMPARE(device.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+            QCOMPARE(device.runCli({u"add"_s, u"General"_s, u"2"_s}).exitCode, 0);
         }
         QCOMPARE(rowCount(device, u"record_history WHERE collection = 'entries'"_s), 0);
 

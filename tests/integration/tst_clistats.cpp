@@ -24,9 +24,8 @@ private Q_SLOTS:
     void printsConsumptionByMonth()
     {
         for (const QString &command :
-             {u"tracker add Power --kind meter --field Reading:kWh"_s,
-              u"add 1000 --tracker Power --at 2026-01-20"_s, u"add 1210 --tracker Power --at 2026-02-10"_s,
-              u"add 1450 --tracker Power --at 2026-03-12"_s})
+             {u"tracker add Power --kind meter --field Reading:kWh"_s, u"add Power 1000 --at 2026-01-20"_s,
+              u"add Power 1210 --at 2026-02-10"_s, u"add Power 1450 --at 2026-03-12"_s})
             QCOMPARE(run(command).exitCode, 0);
         const QString command = u"stats power --from 2026-01-01 --to 2026-04-30 --by month"_s;
         const QJsonArray periods = run(command + u" --json"_s).json()["periods"_L1].toArray();
@@ -39,7 +38,7 @@ private Q_SLOTS:
         QVERIFY(periods[3]["fields"_L1]["Reading"_L1]["total"_L1].isNull());
         QVERIFY(run(command).output.simplified().contains("2026-01-01 (partial) 1 120 2026-02-01 1 242"));
 
-        QCOMPARE(run(u"add 7 --tracker Power --at 2026-04-01 --confirm"_s).exitCode, 0);
+        QCOMPARE(run(u"add Power 7 --at 2026-04-01 --confirm"_s).exitCode, 0);
         const ProcessResult result = run(command);
         QCOMPARE(result.exitCode, 0);
         QVERIFY2(result.errorOutput.contains("--old-meter"), result.description());
@@ -50,7 +49,7 @@ private Q_SLOTS:
         m_installation.addTracker(u"Weight"_s);
         for (const QString &entry :
              {u"80 --at 2020-03-01"_s, u"80 --at 2020-03-02"_s, u"81 --at 2020-03-09"_s})
-            QCOMPARE(run(u"add --tracker Weight "_s + entry).exitCode, 0);
+            QCOMPARE(run(u"add Weight "_s + entry).exitCode, 0);
         const QJsonArray periods = run(u"stats Weight --json"_s).json()["periods"_L1].toArray();
         QCOMPARE(periods,
                  QJsonDocument::fromJson(R"([{"start": "2020-03-01", "end": "2020-03-09", "partial": false,

@@ -88,7 +88,7 @@ void TestCliSync::keepsChangesQueuedOverQuota()
     QCOMPARE(m_system->sync().exitCode, 0);
     const Installation other(m_system->path(u"other"_s));
     QVERIFY(m_system->signInOn(other));
-    QCOMPARE(other.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+    QCOMPARE(other.runCli({u"add"_s, u"General"_s, u"2"_s}).exitCode, 0);
     QCOMPARE(other.runCli({u"sync"_s}).exitCode, 0);
 
     QCOMPARE(setQuota(u"1B"_s), 0);
@@ -167,10 +167,7 @@ void TestCliSync::editSupersedesRejectedOperation()
     QCOMPARE(m_system->syncState(id), QStringLiteral("needs_attention"));
     QCOMPARE(m_system->sync().exitCode, 4); // A rejected operation is not retried automatically.
     QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 1);
-    QCOMPARE(
-        m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("2")})
-            .exitCode,
-        0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("2")}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const QJsonArray operations = m_system->operations(id);
     QCOMPARE(operations.size(), 2);
@@ -203,8 +200,8 @@ void TestCliSync::proxyErrorForOldestEntryDoesNotEndSync()
 {
     const Installation otherInstallation(m_system->path(QStringLiteral("other")));
     QVERIFY(m_system->signInOn(otherInstallation));
-    const ProcessResult remote =
-        otherInstallation.runCli({QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--json")});
+    const ProcessResult remote = otherInstallation.runCli(
+        {QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1"), QStringLiteral("--json")});
     QCOMPARE(otherInstallation.runCli({QStringLiteral("sync")}).exitCode, 0);
     m_system->addEntry(QStringLiteral("2"));
     const QString newerEntryId = m_system->addEntry(QStringLiteral("3"));
@@ -218,16 +215,10 @@ void TestCliSync::sendsEditsAndDeletionsInOrder()
     const QString keptEntryId = m_system->addEntry(QStringLiteral("1"));
     const QString deletedEntryId = m_system->addEntry(QStringLiteral("2"));
     QCOMPARE(m_system->sync().exitCode, 0);
-    QCOMPARE(
-        m_system->client
-            .runCli({QStringLiteral("edit"), keptEntryId, QStringLiteral("--value"), QStringLiteral("1.5")})
-            .exitCode,
-        0);
-    QCOMPARE(m_system->client
-                 .runCli({QStringLiteral("edit"), deletedEntryId, QStringLiteral("--value"),
-                          QStringLiteral("2.5")})
-                 .exitCode,
+    QCOMPARE(m_system->client.runCli({QStringLiteral("edit"), keptEntryId, QStringLiteral("1.5")}).exitCode,
              0);
+    QCOMPARE(
+        m_system->client.runCli({QStringLiteral("edit"), deletedEntryId, QStringLiteral("2.5")}).exitCode, 0);
     QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deletedEntryId}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const auto onServer = m_system->serverEntries();
@@ -241,11 +232,8 @@ void TestCliSync::coalescesUnsentChanges()
 {
     const QString id = m_system->addEntry(QStringLiteral("1"));
     for (const char *value : {"2", "3", "4"})
-        QCOMPARE(
-            m_system->client
-                .runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QString::fromLatin1(value)})
-                .exitCode,
-            0);
+        QCOMPARE(m_system->client.runCli({QStringLiteral("edit"), id, QString::fromLatin1(value)}).exitCode,
+                 0);
     const QString deletedEntryId = m_system->addEntry(QStringLiteral("9"));
     QCOMPARE(m_system->client.runCli({QStringLiteral("delete"), deletedEntryId}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
@@ -257,14 +245,8 @@ void TestCliSync::sendsEditAfterLostResponse()
 {
     const QString id = m_system->addEntry(QStringLiteral("70"));
     QCOMPARE(m_system->sync({QStringLiteral("--fault"), QStringLiteral("lose-reply")}).exitCode, 3);
-    QCOMPARE(
-        m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("71")})
-            .exitCode,
-        0);
-    QCOMPARE(
-        m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("72")})
-            .exitCode,
-        0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("71")}).exitCode, 0);
+    QCOMPARE(m_system->client.runCli({QStringLiteral("edit"), id, QStringLiteral("72")}).exitCode, 0);
     QCOMPARE(m_system->sync().exitCode, 0);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {72000, 2, false}}};
     QCOMPARE(m_system->serverEntries(), expected);

@@ -2,6 +2,8 @@
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
 
+#include <QRegularExpression>
+
 #include <csignal>
 #include <fcntl.h>
 #include <termios.h>
@@ -11,7 +13,7 @@ namespace daybook::tst_cliterminal {
 
 using namespace Qt::StringLiterals;
 
-/// Tests the password prompt and progress output on a pseudoterminal.
+/// Tests the prompts and the progress output on a pseudoterminal.
 class TestCliTerminal : public QObject
 {
     Q_OBJECT
@@ -73,8 +75,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("command");
         QTest::addColumn<QByteArray>("confirmation");
         QTest::addColumn<int>("exitCode");
-        QTest::newRow("password") << u"password"_s << QByteArray("a new password\n") << 0;
-        QTest::newRow("password, typo") << u"password"_s << QByteArray("a new pasword\n") << 2;
+        QTest::newRow("password") << u"change-password"_s << QByteArray("a new password\n") << 0;
+        QTest::newRow("password, typo") << u"change-password"_s << QByteArray("a new pasword\n") << 2;
         QTest::newRow("sign-up, typo")
             << u"sign-up --server http://127.0.0.1:1 --username bob"_s << QByteArray("a new pasword\n") << 5;
     }
@@ -86,7 +88,7 @@ private Q_SLOTS:
         QFETCH(int, exitCode);
         start(u"daybook-cli --data FOLDER/client/data "_s + command);
         WAIT_VERIFY(screen().contains("assword for "));
-        if (command == "password"_L1) {
+        if (command == "change-password"_L1) {
             type("a long password\n");
             WAIT_VERIFY(screen().contains("New password: "));
         }
@@ -103,13 +105,56 @@ private Q_SLOTS:
     {
         const Installation &client = m_system->client;
         client.addTracker(u"Weight"_s, {u"--field=Weight:kg"_s});
-        QCOMPARE(m_system->add(u"80"_s, {u"--tracker=Weight"_s}).exitCode, 0);
+        QCOMPARE(m_system->add(u"80"_s, {}, u"Weight"_s).exitCode, 0);
         QCOMPARE(client.runCli(u"tracker edit Weight --field Weight:lb"_s.split(u' ')).exitCode, 0);
 
-        start(u"daybook-cli add 176 --tracker Weight --json --data FOLDER/client/data"_s);
+        start(u"daybook-cli add Weight 176 --json --data FOLDER/client/data"_s);
         QVERIFY(m_process->waitForFinished(testTimeoutMs));
         const QByteArray entry = m_process->readAllStandardOutput().simplified();
         QVERIFY2(entry.contains(R"("number": 176, "unit": "lb")"), screen() + entry);
+    }
+
+    void asksBeforeUnlikelyChange_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QByteArray>("answers");
+        QTest::addColumn<int>("exitCode");
+        QTest::addColumn<QString>("newestEntry"); // A pattern for its JSON form.
+        const auto row = [](const char *name, const char *command, const char *answers, int exitCode,
+                            const char *entry) {
+            QTest::newRow(name) << QString::fromLatin1(command) << QByteArray(answers) << exitCode
+                                << QString::fromLatin1(entry);
+        };
+        row("yes", "add Weight 724", "y\n", 0, "confirmed.:true.*number.:724,");
+        row("no", "add Weight 724", "n\n", 1, "number.:5400,");
+        row("Enter", "add Weight 724", "\n", 1, "number.:5400,");
+        row("other answer", "add Weight 724", "72.4\nYes\n", 0, "number.:724,");
+        row("replaced meter", "add Gas 3", "y\n5550\n", 0, "replacedReadings[^}]*:5550,.*values[^}]*:3,");
+        row("old meter as before", "add Gas 3", "y\n\n", 0, "replacedReadings[^}]*:5400,.*values[^}]*:3,");
+        row("meter not replaced", "add Gas 3", "no\n", 1, "number.:5400,");
+        row("keep a tracker", "tracker delete Gas", "n\n", 1, "number.:5400,");
+        row("delete a tracker", "tracker delete Gas", "y\n", 0, "^{}$");
+    }
+
+    void asksBeforeUnlikelyChange()
+    {
+        QFETCH(QString, command);
+        QFETCH(QByteArray, answers);
+        QFETCH(QString, newestEntry);
+        const Installation &client = m_system->client;
+        client.addTracker(u"Weight"_s, {u"--template=weight"_s, u"--field=Weight:kg"_s});
+        client.addTracker(u"Gas"_s, {u"--template=gas"_s});
+        QCOMPARE(m_system->add(u"5400"_s, {u"--at=yesterday"_s}, u"Gas"_s).exitCode, 0);
+
+        start(u"daybook-cli --data FOLDER/client/data "_s + command);
+        WAIT_VERIFY(screen().contains("? [y/N] "));
+        type(answers);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        QTEST(m_process->exitCode(), "exitCode");
+        QVERIFY2(!screen().contains("warning"), m_screen);
+        const QJsonValue newest = client.runCli({u"list"_s, u"--json"_s}).json().value("entries"_L1)[0];
+        const QByteArray json = QJsonDocument(newest.toObject()).toJson(QJsonDocument::Compact);
+        QVERIFY2(QString::fromUtf8(json).contains(QRegularExpression(newestEntry)), json);
     }
 
     void showsAndClearsProgress_data()

@@ -56,20 +56,20 @@ private Q_SLOTS:
                          "tracker rename bp Pressure"}),
                  QByteArray());
         const QJsonObject added =
-            run(client, R"(add "120/80 0:30" --tracker pressure --at 2026-03-02T01:00 --json)").json();
+            run(client, R"(add pressure 120/80 0:30 --at 2026-03-02T01:00 --json)").json();
         QCOMPARE(members(run(client, "tracker list --json").json()["trackers"_L1], "id"),
                  QStringList(stringField(added, "trackerId")));
         QCOMPARE(stringField(added, "tracker"), u"Pressure"_s);
         QCOMPARE(added["values"_L1], parseJson(R"({"systolic":{"number":120,"unit":"mmHg"},
             "diastolic":{"number":80,"unit":"mmHg"},"rest":{"number":1800,"unit":"s"}})"));
-        QCOMPARE(run(client, "add 1/2/3/4 --tracker Pressure").exitCode, 2);
-        QCOMPARE(run(client, "add 1:30 --tracker Pressure").exitCode, 2);
+        QCOMPARE(run(client, "add Pressure 1/2/3/4").exitCode, 2);
+        QCOMPARE(run(client, "add Pressure 1:30").exitCode, 2);
         QCOMPARE(client.runCli({u"tracker"_s, u"add"_s, u" "_s}).exitCode, 2);
 
         const QString id = stringField(added, "clientEntryId");
-        QCOMPARE(client.runCli({u"edit"_s, id, u"--value=121"_s}).exitCode, 0);
-        QVERIFY(run(client, "list --tracker Pressure").output.contains(" 121/80/0:30 "));
-        QCOMPARE(client.runCli({u"edit"_s, id, u"--value=/-/1:00"_s, u"--json"_s}).json()["values"_L1],
+        QCOMPARE(client.runCli({u"edit"_s, id, u"121"_s}).exitCode, 0);
+        QVERIFY(run(client, "list Pressure --plain").output.contains(" 121/80/0:30 "));
+        QCOMPARE(client.runCli({u"edit"_s, id, u"/-/1:00"_s, u"--json"_s}).json()["values"_L1],
                  parseJson(R"({"systolic":{"number":121,"unit":"mmHg"},"rest":{"number":3600,"unit":"s"}})"));
 
         const QJsonObject edited = run(client, "tracker edit Pressure --remove-field Rest --target "
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(run(client, "tracker delete Pressure").exitCode, 2);
 
         // The entry was recorded at midnight, so it now belongs to the previous day.
-        QCOMPARE(run(client, "settings --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
+        QCOMPARE(run(client, "settings edit --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
         QVERIFY(run(client, "export - --tracker Pressure --to 2026-03-01").output.contains(id.toUtf8()));
         QVERIFY(!run(client, "export - --from 2026-03-02").output.contains(id.toUtf8()));
     }
@@ -92,20 +92,20 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const Installation client(folder.path());
-        QCOMPARE(runAll(client, {"tracker add Gas --template gas", "add 5400 --tracker Gas --at 2026-01-01"}),
+        QCOMPARE(runAll(client, {"tracker add Gas --template gas", "add Gas 5400 --at 2026-01-01"}),
                  QByteArray());
-        const ProcessResult lower = run(client, "add 3 --tracker Gas --at 2026-01-16");
+        const ProcessResult lower = run(client, "add Gas 3 --at 2026-01-16");
         QVERIFY2(lower.exitCode == 0 && lower.errorOutput.contains("--old-meter"), lower.description());
-        const QString id = QString::fromLatin1(lower.output.trimmed());
+        const QString id = lower.confirmedId();
         QVERIFY(!client.runCli({u"show"_s, id, u"--json"_s}).json().contains(u"replacedReadings"));
         const ProcessResult replaced = client.runCli({u"edit"_s, id, u"--old-meter=5550"_s, u"--json"_s});
         QCOMPARE(replaced.json()["replacedReadings"_L1],
                  parseJson(R"({"reading":{"number":5550,"unit":"m³"}})"));
         QCOMPARE(replaced.errorOutput, QByteArray());
-        for (const char *line : {"add 163 --tracker Gas --at 2026-02-01", "add 162 --tracker Gas --confirm",
-                                 "add 5500 --tracker Gas --at 2026-01-10"})
+        for (const char *line :
+             {"add Gas 163 --at 2026-02-01", "add Gas 162 --confirm", "add Gas 5500 --at 2026-01-10"})
             QCOMPARE(run(client, line).errorOutput, QByteArray());
-        QVERIFY(run(client, "add 5551 --tracker Gas --at 2026-01-12").errorOutput.contains("above the next"));
+        QVERIFY(run(client, "add Gas 5551 --at 2026-01-12").errorOutput.contains("above the next"));
     }
 
     void repeatsInterruptedUnitCorrection_data()
@@ -150,16 +150,16 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const Installation client(folder.filePath(u"empty"_s));
-        const int count = run(client, "sample-data --json").json()["entries"_L1].toInt();
+        const int count = run(client, "add-sample-data --json").json()["entries"_L1].toInt();
         QVERIFY(count > 1500 && count < 1900);
         QCOMPARE(runAll(client, {R"x(tracker delete "Electricity (Sample)" --yes)x"}), QByteArray());
-        QCOMPARE(QJsonValue(run(client, "sample-data --json").json()),
+        QCOMPARE(QJsonValue(run(client, "add-sample-data --json").json()),
                  parseJson(R"({"entries":0,"trackers":0})"));
         QCOMPARE(trackerNames(client).size(), 7);
 
         const Installation used(folder.filePath(u"used"_s));
-        QCOMPARE(run(used, "add 1").exitCode, 0);
-        QCOMPARE(run(used, "sample-data").exitCode, 1);
+        QCOMPARE(run(used, "add General 1").exitCode, 0);
+        QCOMPARE(run(used, "add-sample-data").exitCode, 1);
     }
 
     void twoDevicesConverge()
@@ -168,11 +168,11 @@ private Q_SLOTS:
         QVERIFY(setup.isReady());
         const Installation &first = setup.client;
         const Installation second(setup.path(u"second"_s));
-        QCOMPARE(runAll(second, {"settings --day-start 4"}), QByteArray());
+        QCOMPARE(runAll(second, {"settings edit --day-start 4"}), QByteArray());
         QVERIFY(setup.signInOn(second));
         QCOMPARE(run(second, "adopt --json").json()["adopted"_L1],
-                 QJsonValue(0));                          // A setting is not an entry.
-        QCOMPARE(run(second, "sample-data").exitCode, 1); // The account's data is unknown before a sync.
+                 QJsonValue(0));                              // A setting is not an entry.
+        QCOMPARE(run(second, "add-sample-data").exitCode, 1); // The account's data is unknown before a sync.
 
         // Both devices give the field of Distance another unit.
         QCOMPARE(runAll(first,
@@ -195,7 +195,7 @@ private Q_SLOTS:
         // The second device saves entries for trackers that the first has already removed.
         QCOMPARE(runAll(first, {"tracker merge Mass Weight", "tracker delete Water", "sync"}), QByteArray());
         QCOMPARE(trackerNames(first), (QStringList{u"Distance"_s, u"Weight"_s}));
-        QCOMPARE(runAll(second, {"add 70 --tracker Mass", "add --tracker Water", "sync"}), QByteArray());
+        QCOMPARE(runAll(second, {"add Mass 70", "add Water", "sync"}), QByteArray());
         QCOMPARE(runAll(first, {"sync", "verify --remote"}), QByteArray());
         for (const Installation *device : {&first, &second}) {
             QCOMPARE(trackerNames(*device), (QStringList{u"Distance"_s, u"Mass"_s, u"Water"_s, u"Weight"_s}));

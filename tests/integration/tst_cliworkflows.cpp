@@ -29,7 +29,7 @@ private Q_SLOTS:
         QVERIFY2(text.output.startsWith("sent: 3, received: 0\n"), text.description());
         QCOMPARE(text.errorOutput, QByteArray()); // A pipe receives no progress.
 
-        QCOMPARE(laptop.runCli({u"add"_s, u"4"_s}).exitCode, 0);
+        QCOMPARE(laptop.runCli({u"add"_s, u"General"_s, u"4"_s}).exitCode, 0);
         const QJsonObject json = laptop.runCli({u"sync"_s, u"--json"_s}).json();
         QCOMPARE(json["sent"_L1], QJsonValue(1));
         QCOMPARE(json["received"_L1], QJsonValue(3));
@@ -40,7 +40,7 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("remoteCommand");
         QTest::addColumn<QJsonValue>("remoteValue");
         QTest::addColumn<QByteArray>("remoteText");
-        QTest::newRow("edited") << QStringList{u"edit"_s, u"--value"_s, u"71.5"_s} << QJsonValue(71.5)
+        QTest::newRow("edited") << QStringList{u"edit"_s, u"71.5"_s} << QJsonValue(71.5)
                                 << QByteArray("71.5  General");
         QTest::newRow("deleted") << QStringList{u"delete"_s} << QJsonValue(QJsonValue::Undefined)
                                  << QByteArray("deleted");
@@ -57,7 +57,7 @@ private Q_SLOTS:
         for (const QStringList &command :
              {QStringList{u"sync"_s}, remoteCommand << id, QStringList{u"sync"_s}})
             QCOMPARE(laptop.runCli(command).exitCode, 0);
-        QCOMPARE(run(u"edit --value 72 "_s + id).exitCode, 0);
+        QCOMPARE(run(u"edit %1 72"_s.arg(id)).exitCode, 0);
         QCOMPARE(m_system->sync().exitCode, 4);
 
         const QJsonValue conflict = run(u"show --json "_s + id).json().value("conflict"_L1);
@@ -93,12 +93,13 @@ private Q_SLOTS:
 
     void addWarnsOnlyAfterSignOut()
     {
-        QCOMPARE(Installation(m_system->path(u"new"_s)).runCli({u"add"_s, u"1"_s}).errorOutput, QByteArray());
-        QCOMPARE(run(u"add 1"_s).errorOutput, QByteArray());
+        QCOMPARE(Installation(m_system->path(u"new"_s)).runCli({u"add"_s, u"General"_s, u"1"_s}).errorOutput,
+                 QByteArray());
+        QCOMPARE(run(u"add General 1"_s).errorOutput, QByteArray());
         QCOMPARE(run(u"sign-out"_s).exitCode, 0);
-        const ProcessResult text = run(u"add 1"_s);
+        const ProcessResult text = run(u"add General 1"_s);
         QVERIFY2(text.exitCode == 0 && text.errorOutput.contains("signed out"), text.description());
-        const QJsonObject json = QJsonDocument::fromJson(run(u"add 1 --json"_s).errorOutput).object();
+        const QJsonObject json = QJsonDocument::fromJson(run(u"add General 1 --json"_s).errorOutput).object();
         QVERIFY(stringField(json["warning"_L1], "message").contains("adopt"_L1));
     }
 

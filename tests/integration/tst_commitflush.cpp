@@ -42,7 +42,7 @@ private Q_SLOTS:
     {
         ChildProcess process;
         startTraced(process, u"daybook-cli"_s,
-                    {u"add"_s, u"1"_s, u"--data"_s, m_folder->filePath(u"data"_s)});
+                    {u"add"_s, u"General"_s, u"1"_s, u"--data"_s, m_folder->filePath(u"data"_s)});
         QVERIFY(process.waitForFinished(testTimeoutMs));
         QCOMPARE(process.exitCode(), 0);
         WAIT_VERIFY(!logStatesAt(" write(1<").isEmpty());

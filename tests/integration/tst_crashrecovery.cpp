@@ -134,7 +134,7 @@ void TestCrashRecovery::r04_recoversFromCrashDuringSave()
     SystemFixture fixture;
     QVERIFY(fixture.isReady());
     for (int i = 0; i < repetitions; ++i)
-        crash(fixture, point, {QStringLiteral("add"), QStringLiteral("1")});
+        crash(fixture, point, {QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1")});
     verify(fixture);
     syncAll(fixture);
     QCOMPARE(fixture.serverEntries().size(), saved ? repetitions : 0);
@@ -167,8 +167,7 @@ void TestCrashRecovery::recoversFromCrashDuringEdit()
     SystemFixture fixture;
     QVERIFY(fixture.isReady());
     const QString id = fixture.addEntry(QStringLiteral("1"));
-    crash(fixture, supersedeFailpoint,
-          {QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("2")});
+    crash(fixture, supersedeFailpoint, {QStringLiteral("edit"), id, QStringLiteral("2")});
     verify(fixture);
     syncAll(fixture);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};

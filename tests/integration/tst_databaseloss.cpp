@@ -40,7 +40,7 @@ private Q_SLOTS:
         QFETCH(const int, size);
         QFETCH(const int, firstDay);
         QVERIFY(size < 0 ? QFile::remove(m_database) : QFile::resize(m_database, size));
-        const ProcessResult refused = m_client->runCli({u"add"_s, u"1"_s});
+        const ProcessResult refused = m_client->runCli({u"add"_s, u"General"_s, u"1"_s});
         QCOMPARE(refused.exitCode, 6);
         QVERIFY2(size >= 0 || refused.errorOutput.contains("run daybook-cli rescue"), refused.errorOutput);
         QCOMPARE(QFile::exists(m_database), size >= 0);
@@ -108,7 +108,7 @@ private Q_SLOTS:
         m_client->setClockOffset(std::chrono::days(1));
         run({u"edit"_s, entries().at(0)["clientEntryId"_L1].toString(), u"--note"_s, u"corrected"_s});
         m_client->setClockOffset(std::chrono::days(2));
-        run({u"snapshots"_s, u"--update"_s});
+        run({u"snapshot"_s, u"update"_s});
         QCOMPARE(modifySqliteFile(m_database, damage), 1);
         QCOMPARE(modifySqliteFile(m_database, u"DELETE FROM record_history"_s), 1);
         QCOMPARE(run({u"rescue"_s}).value("restorable"_L1).toInt(), lostCount);
@@ -149,11 +149,11 @@ private:
     void addOnDay(int day, const QString &note)
     {
         m_client->setClockOffset(std::chrono::days(day));
-        run({u"add"_s, u"1"_s, u"--note"_s, note});
+        run({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, note});
     }
 
-    int restoreLost() const { return run({u"snapshots"_s, u"--restore-lost"_s}).value("added"_L1).toInt(); }
-    QJsonArray snapshots() const { return run({u"snapshots"_s}).value("snapshots"_L1).toArray(); }
+    int restoreLost() const { return run({u"snapshot"_s, u"restore-lost"_s}).value("added"_L1).toInt(); }
+    QJsonArray snapshots() const { return run({u"snapshot"_s, u"list"_s}).value("snapshots"_L1).toArray(); }
     QString newestSnapshot() const { return snapshots().at(0)["path"_L1].toString(); }
     QJsonArray entries() const { return run({u"list"_s}).value("entries"_L1).toArray(); }
 

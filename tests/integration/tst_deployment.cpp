@@ -85,7 +85,7 @@ private Q_SLOTS:
     void syncsTwoDevices()
     {
         for (const Installation *device : {&m_laptop, &m_desktop})
-            QCOMPARE(device->runCli({u"add"_s, u"72.4"_s}).exitCode, 0);
+            QCOMPARE(device->runCli({u"add"_s, u"General"_s, u"72.4"_s}).exitCode, 0);
         const auto laptopSync = m_laptop.startCli({u"sync"_s});
         QVERIFY(sync(m_desktop));
         QVERIFY(laptopSync->waitForFinished(testTimeoutMs));
@@ -215,7 +215,7 @@ private Q_SLOTS:
     void syncContinuesWithOneProcess()
     {
         m_processes[0].kill();
-        QCOMPARE(m_laptop.runCli({u"add"_s, u"71.9"_s}).exitCode, 0);
+        QCOMPARE(m_laptop.runCli({u"add"_s, u"General"_s, u"71.9"_s}).exitCode, 0);
         QVERIFY(sync(m_laptop) && sync(m_desktop));
         QCOMPARE(entryIds(m_desktop), entryIds(m_laptop));
     }

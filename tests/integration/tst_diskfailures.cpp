@@ -23,7 +23,7 @@ private Q_SLOTS:
         m_client.emplace(m_folder->path());
         m_client->setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
         m_client->setEnvironment(u"LSAN_OPTIONS"_s, u"detect_leaks=0"_s); // Incompatible with ptrace.
-        QCOMPARE(cli(u"add 1 --note precious"_s).exitCode, 0);
+        QCOMPARE(cli(u"add General 1 --note precious"_s).exitCode, 0);
     }
 
     void recoveryAsksToQuitOtherProcess()
@@ -39,9 +39,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QByteArray>("cause");
         const QByteArray ioError = "Input/output error";
-        QTest::newRow("write") << u"add 2"_s << u"pwrite64:error=EIO"_s << ioError;
-        QTest::newRow("flush") << u"add 2"_s << u"fsync,fdatasync:error=EIO"_s << ioError;
-        QTest::newRow("quota") << u"add 2"_s << u"pwrite64:error=EDQUOT"_s << "disk is full"_ba;
+        QTest::newRow("write") << u"add General 2"_s << u"pwrite64:error=EIO"_s << ioError;
+        QTest::newRow("flush") << u"add General 2"_s << u"fsync,fdatasync:error=EIO"_s << ioError;
+        QTest::newRow("quota") << u"add General 2"_s << u"pwrite64:error=EDQUOT"_s << "disk is full"_ba;
         QTest::newRow("read") << u"list"_s << u"pread64:error=EIO"_s << ioError;
         QTest::newRow("verify") << u"verify"_s << u"pread64:error=EIO"_s << ioError;
     }
@@ -148,8 +148,8 @@ private Q_SLOTS:
         QCOMPARE(other.runCli({u"restore"_s, backup}).exitCode, 0);
         QVERIFY(other.runCli({u"list"_s}).output.contains(note));
 
-        QVERIFY(cli(u"add 2"_s, full).errorOutput.contains("disk is full"));
-        QCOMPARE(cli(u"add 2"_s).exitCode, 0);
+        QVERIFY(cli(u"add General 2"_s, full).errorOutput.contains("disk is full"));
+        QCOMPARE(cli(u"add General 2"_s).exitCode, 0);
         QVERIFY(cli(u"list"_s).output.contains(note));
     }
 

@@ -59,8 +59,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("command");
         for (const char *command :
              {"daybook --version", "daybook-cli --help", "daybook-cli --version",
-              "daybook-cli add 1 --data data", "daybook-cli list --json --data data", "daybook-server --help",
-              "daybook-server --version",
+              "daybook-cli add General 1 --data data", "daybook-cli list --json --data data",
+              "daybook-server --help", "daybook-server --version",
               "daybook-server account add --username ana --database sqlite://FOLDER/server.sqlite"})
             QTest::newRow(command) << QString::fromLatin1(command);
     }

@@ -33,7 +33,7 @@ private Q_SLOTS:
         QCOMPARE(setup.sync().exitCode, 0);
         const QString file = setup.path(name);
         QCOMPARE(setup.client.runCli({u"export"_s, file}).exitCode, 0);
-        QCOMPARE(setup.client.runCli({u"edit"_s, edited, u"--value"_s, u"20"_s}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"edit"_s, edited, u"20"_s}).exitCode, 0);
         QCOMPARE(setup.client.runCli({u"delete"_s, deleted}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
         const auto before = setup.serverEntries();
@@ -128,7 +128,7 @@ private Q_SLOTS:
     {
         const SystemFixture setup;
         const Installation local(setup.path(u"local"_s));
-        for (const QString &command : {u"tracker add Mass --template weight"_s, u"add 80kg --tracker Mass"_s})
+        for (const QString &command : {u"tracker add Mass --template weight"_s, u"add Mass 80kg"_s})
             QCOMPARE(local.runCli(command.split(u' ')).exitCode, 0);
         QCOMPARE(setup.server.run(u"account quota 1B --username ana"_s.split(u' ')), 0); // Admits one record.
         QVERIFY(setup.signInOn(local));

@@ -24,50 +24,50 @@ struct Feature
 constexpr Feature features[] = {
     // (80 + 70) / 2 = 75
     {"Units", "--template weight --field Weight:UNIT", "kg", "lb", R"x(
-        A: add 80 --tracker NAME --at 2026-01-01
-        A: add 70000g --tracker NAME --at 2026-01-02)x",
+        A: add NAME 80 --at 2026-01-01
+        A: add NAME 70000g --at 2026-01-02)x",
      R"x(
         AB: stats NAME => Weight \(kg\) .* overall( \(partial\))? 2 75.0 70.0 80.0)x"},
     // The same value is within the first target, and above the second.
     {"Targets", "--template weight --field Weight:UNIT", "kg", "lb", R"x(
         A: tracker edit NAME --target ..80
         A: tracker edit NAME --target ..75 --target-from 2026-03-01
-        A: add 78 --tracker NAME --at 2026-02-01
-        A: add 78 --tracker NAME --at 2026-03-02)x",
+        A: add NAME 78 --at 2026-02-01
+        A: add NAME 78 --at 2026-03-02)x",
      R"x(
         AB: stats NAME => target: 0 below, 1 within, 1 above)x"},
     // February has 100 - 120 = -20 left. March has 200 - (50 + 30) = 120 left, and no budget for Fun.
     {"Budgets", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         A: tracker edit NAME --budget Food=100 --budget Fun=40 --target-from 2026-02-01
         A: tracker edit NAME --budget food=200 --budget Fun=
-        A: add 120 --tracker NAME --at 2026-02-10 --label Food
-        A: add 50 --tracker NAME --at 2026-03-02 --label Food
-        A: add 30 --tracker NAME --at 2026-03-03 --label FOOD)x",
+        A: add NAME 120 --at 2026-02-10 --label Food
+        A: add NAME 50 --at 2026-03-02 --label Food
+        A: add NAME 30 --at 2026-03-03 --label FOOD)x",
      R"x(
         AB: stats NAME --from 2026-02-01 --to 2026-02-28 --json => "left": -20, "limit": 100, "spent": 120\s.*"left": 40, "limit": 40, "spent": 0\s
         AB: stats NAME --from 2026-03-01 --to 2026-03-31 --json => ^(?!.*Fun).*"left": 120, "limit": 200, "spent": 80\s)x"},
     // (85 - 84) / (85 - 78) = 14%. The reading before the goal does not count.
     {"Goals", "--template weight --field Weight:UNIT", "kg", "lb", R"x(
         A: tracker edit NAME --goal 78,2026-03-01
-        A: add 70 --tracker NAME --at 2024-01-01
-        A: add 85 --tracker NAME --at 2026-03-01
-        A: add 84 --tracker NAME --at 2026-03-09)x",
+        A: add NAME 70 --at 2024-01-01
+        A: add NAME 85 --at 2026-03-01
+        A: add NAME 84 --at 2026-03-09)x",
      R"x(
         AB: stats NAME --json => "current": 84, "percent": 14, "start": 85, "value": 78)x"},
     // 150 kWh × 0.30 + 160 kWh × 0.40 + 12 = 121
     {"Prices", "--template electricity --field Reading:UNIT", "Wh", "kWh", R"x(
         A: tracker price NAME 0.30 --unit kWh --standing-charge 12 --currency EUR
         A: tracker price NAME 0.40 --unit kWh --from 2026-01-16
-        A: add 1000000 --tracker NAME --at 2026-01-01T00:00
-        A: add 1310000 --tracker NAME --at 2026-02-01T00:00)x",
+        A: add NAME 1000000 --at 2026-01-01T00:00
+        A: add NAME 1310000 --at 2026-02-01T00:00)x",
      R"x(
         AB: stats NAME --from 2026-01-01 --to 2026-01-31 --json => "lacksPrice": false, "total": 121\s)x"},
     // 45 / 1.5² = 20, and 64 / 1.6² = 25.
     {"Formulas", "--template weight --height 1.5 --field Weight:UNIT", "kg", "lb", R"x(
         A: tracker edit NAME --formula Height=1.6 --from 2026-03-01
         A: tracker edit NAME --formula Half::1=BMI/2
-        A: add 45 --tracker NAME --at 2026-01-01
-        A: add 64 --tracker NAME --at 2026-03-02)x",
+        A: add NAME 45 --at 2026-01-01
+        A: add NAME 64 --at 2026-03-02)x",
      R"x(
         AB: stats NAME => BMI .* 2 22.5 20.0 25.0 .* Half .* 2 11.3 10.0 12.5)x"},
     // January is added, and February is skipped.
@@ -86,22 +86,22 @@ constexpr Feature features[] = {
         AB: tracker list => NAME measurement \S+ reminder=07:30,20:00,monday,thursday Weight)x"},
     // The skipped day neither counts nor ends the streak.
     {"Skips", "--template count --field Count:UNIT", "glasses", "cups", R"x(
-        A: add --tracker NAME --at 2026-03-02
+        A: add NAME --at 2026-03-02
         A: tracker skip NAME 2026-03-03
-        A: add --tracker NAME --at 2026-03-04)x",
+        A: add NAME --at 2026-03-04)x",
      R"x(
         AB: stats NAME --json => "best": 2, "current": 0)x"},
     // (950 - 900) + (25 - 5) = 70
     {"Meters", "--template gas --field Reading:UNIT", "m³", "L", R"x(
-        A: add 900 --tracker NAME --at 2026-01-01
-        A: add 5 --tracker NAME --at 2026-02-01 --old-meter 950
-        A: add 25 --tracker NAME --at 2026-03-01)x",
+        A: add NAME 900 --at 2026-01-01
+        A: add NAME 5 --at 2026-02-01 --old-meter 950
+        A: add NAME 25 --at 2026-03-01)x",
      R"x(
         AB: stats NAME --json => "exactTotal": "70")x"},
     // The first row is paired with a typed entry. 45 + 12 + 3 = 60
     {"Imports", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         file bank.csv: Date,Payee,Amount|2026-01-12,Shop,-45|2026-01-20,Cinema,-12|2026-01-25,Bakery,-3
-        A: add 45 --tracker NAME --at 2026-01-10 --note Shop
+        A: add NAME 45 --at 2026-01-10 --note Shop
         A: import FOLDER/bank.csv --tracker NAME --accept --set signs=reverse --pairs confirm)x",
      R"x(
         B: import FOLDER/bank.csv --tracker NAME --accept --set signs=reverse => added: 0, changed: 0, duplicates: 3,
@@ -115,7 +115,7 @@ constexpr Feature features[] = {
      R"x(
         sensor NAME: 175
         B: sync
-        B: list --tracker NAME --json => "number": 175, "unit": "lb".*"number": 176, "unit": "lb")x",
+        B: list NAME --json => "number": 175, "unit": "lb".*"number": 176, "unit": "lb")x",
      true},
 };
 
@@ -165,7 +165,7 @@ constexpr Action actions[] = {
         sync
         A: tracker delete NAME --yes
         sync
-        B: tracker restore NAME --with-entries)"},
+        B: tracker undelete NAME --with-entries)"},
     {.name = "undo", .script = R"(
         A: tracker add NAME DEFINITION
         SETUP

@@ -21,64 +21,64 @@ private Q_SLOTS:
             sign in B
             A: tracker add Pressure --template blood-pressure
             A: tracker rename Pressure Mom
-            A: add 150/95 --tracker Mom
+            A: add Mom 150/95
             B: tracker add Pressure --template blood-pressure
             B: tracker rename Pressure Ana
-            B: add 110/70 --tracker Ana
+            B: add Ana 110/70
             sync
-            AB: list --tracker Mom => ^synced \S+ 150/95 \S+ Mom$
-            AB: list --tracker Ana => ^synced \S+ 110/70 \S+ Ana$)");
+            AB: list Mom --plain => ^synced \S+ 150/95 \S+ Mom$
+            AB: list Ana --plain => ^synced \S+ 110/70 \S+ Ana$)");
         row("a renamed tracker does not attract its former name", R"x(
             A: tracker add Weight --template weight
             A: tracker rename Weight Baby
             A: tracker add Weight --template weight
             A: sync
             B: tracker add Weight
-            B: add 71 --tracker Weight
+            B: add Weight 71
             sign in B
             B: adopt
             sync
-            AB: list => ^synced \S+ 71 \S+ Weight( \(2\))?$
-            A: add 72 --tracker "Weight (2)" => Several trackers
+            AB: list --plain => ^synced \S+ 71 \S+ Weight( \(2\))?$
+            A: add "Weight (2)" 72 => Several trackers
             A: import FOLDER/any.csv --tracker Weight => Several trackers
-            AB: add 72 --tracker Weight => Several trackers are named 'Weight'.* [-0-9a-f]{36} for Weight; [-0-9a-f]{36} for Weight \(2\))x");
+            AB: add Weight 72 => Several trackers are named 'Weight'.* [-0-9a-f]{36} for Weight; [-0-9a-f]{36} for Weight \(2\))x");
         row("fields in another order", R"(
             sign in B
             A: tracker add Power --field Day:kWh --field Night:kWh
-            A: add 1/2 --tracker Power --at 2026-01-01
+            A: add Power 1/2 --at 2026-01-01
             B: tracker add Strom --field Night:Wh --field Day:kWh
-            B: add 4000/3 --tracker Strom --at 2026-01-02
+            B: add Strom 4000/3 --at 2026-01-02
             sync
             A: tracker merge Strom Power => Night \(Wh\) -> Night \(kWh\) Day \(kWh\) -> Day \(kWh\)
             sync
-            AB: list => 2026-01-02 3/4 kWh \S+ Power synced 2026-01-01 1/2)");
+            AB: list --plain => 2026-01-02 3/4 kWh \S+ Power synced 2026-01-01 1/2)");
         row("the display unit changes while a device is offline", R"(
             sign in B
             A: tracker add Weight --field Weight:kg:1 --target ..80
-            A: add 80 --tracker Weight
+            A: add Weight 80
             sync
             A: tracker edit Weight --field Weight:lb
-            A: add 176.4lb --tracker Weight
-            B: add 80 --tracker Weight
+            A: add Weight 176.4lb
+            B: add Weight 80
             sync
-            AB: list => ^(synced \S+ 176.4 lb \S+ Weight ?){3}$
+            AB: list --plain => ^(synced \S+ 176.4 lb \S+ Weight ?){3}$
             AB: stats Weight => overall( \(partial\))? 3 176.38 176.37 176.4 target: 0 below, 2 within, 1 above
             AB: stats Weight --json => "mean": 176.38,)");
         row("a script names the unit after it has changed", R"(
             A: tracker add Weight --field Weight:kg:1
-            A: add 80 --tracker Weight
+            A: add Weight 80
             A: tracker edit Weight --field Weight:lb
-            A: add 176 --tracker Weight => must name the unit, as in '176 lb'
+            A: add Weight 176 => must name the unit, as in '176 lb'
             A: tracker edit Weight --goal 170 => must name the unit
-            A: add 176.4lb --tracker Weight
-            A: add 80 --unit kg --tracker Weight
-            A: add 80 --unit cm --tracker Weight => Check --unit
-            A: list => ^(\S+ \S+ 176.4 lb \S+ Weight ?){3}$)");
+            A: add Weight 176.4lb
+            A: add Weight 80 --unit kg
+            A: add Weight 80 --unit cm => Check --unit
+            A: list --plain => ^(\S+ \S+ 176.4 lb \S+ Weight ?){3}$)");
         row("currencies are never added", R"(
             A: tracker add Expenses --kind amount --field Amount:USD
-            A: add 5 --tracker Expenses
+            A: add Expenses 5
             B: tracker add Ausgaben --kind amount --field Amount:€
-            B: add 7 --tracker Ausgaben
+            B: add Ausgaben 7
             sign in B
             B: adopt
             sync
@@ -87,33 +87,33 @@ private Q_SLOTS:
             AB: stats Expenses --json => "exactTotal": "5")");
         row("an export in another unit keeps its unit", R"(
             A: tracker add Weight --field Value:kg:1
-            A: add 70 --tracker Weight --at 2026-01-01
+            A: add Weight 70 --at 2026-01-01
             A: export FOLDER/before.json
             B: import FOLDER/before.json
             B: tracker edit Weight --field Value:lb
-            B: add 160lb --tracker Weight --at 2026-01-02
+            B: add Weight 160lb --at 2026-01-02
             B: export FOLDER/pounds.json
             A: import FOLDER/pounds.json
             A: import FOLDER/pounds.json
-            A: list => ^\S+ 2026-01-02 72.6 \S+ Weight \S+ 2026-01-01 70.0 \S+ Weight$
+            A: list --plain => ^\S+ 2026-01-02 72.6 \S+ Weight \S+ 2026-01-01 70.0 \S+ Weight$
             A: export - => ,70,kg,.*,160,lb,)");
         row("a CSV export keeps its unit", R"(
             A: tracker add Weight --field Weight:kg:1
             A: tracker add Height --field Height:cm
             B: tracker add Weight --field Weight:lb
-            B: add 160 --tracker Weight --at 2026-01-02
+            B: add Weight 160 --at 2026-01-02
             B: export FOLDER/pounds.csv
             A: import FOLDER/pounds.csv --tracker Height --json => "added": 0
             A: import FOLDER/pounds.csv --tracker Weight
-            A: list => ^\S+ 2026-01-02 72.6 \S+ Weight$)");
+            A: list --plain => ^\S+ 2026-01-02 72.6 \S+ Weight$)");
         row("both devices choose the first unit", R"(
             sign in B
             A: tracker add Body
             sync
             A: tracker edit Body --field Value:kg
-            A: add 80 --tracker Body --at 2026-01-01
+            A: add Body 80 --at 2026-01-01
             B: tracker edit Body --field Value:lb
-            B: add 176 --tracker Body --at 2026-01-02
+            B: add Body 176 --at 2026-01-02
             A: sync
             B: sync => conflicts: 1
             B: resolve --all --keep theirs
@@ -121,28 +121,28 @@ private Q_SLOTS:
             AB: list --json => "number": 176, "unit": "lb".*"number": 80, "unit": "kg")");
         row("a mistyped name creates no tracker", R"(
             A: tracker add Weight --template weight
-            A: add 72.4 --tracker Wieght => Did you mean 'Weight'.* tracker add
-            A: add 72.5 --tracker Weight
+            A: add Wieght 72.4 => Did you mean 'Weight'.* tracker add
+            A: add Weight 72.5
             A: edit NEWEST --tracker Wieght => Did you mean 'Weight'
-            A: list => ^\S+ \S+ 72.5 \S+ Weight$
+            A: list --plain => ^\S+ \S+ 72.5 \S+ Weight$
             A: tracker list => ^(?!.*Wieght)Weight)");
         row("an unlikely value is saved, and an impossible one is not", R"(
             A: tracker add Weight --template weight
             A: tracker add Mood --template mood
-            A: add 7 --tracker Mood => from 1 to 5
-            A: add 728 --tracker Weight --json => ^(?!.*"confirmed").*warning.*728.0 kg is an unlikely value
+            A: add Mood 7 => from 1 to 5
+            A: add Weight 728 --json => ^(?!.*"confirmed").*warning.*728.0 kg is an unlikely value
             A: edit NEWEST --confirm --json => ^\{ "clientEntryId".*"confirmed": true
-            A: edit SAME --value 729 --json => ^(?!.*"confirmed").*warning
-            A: list => ^\S+ \S+ 729.0 \S+ Weight$)");
+            A: edit SAME 729 --json => ^(?!.*"confirmed").*warning
+            A: list --plain => ^\S+ \S+ 729.0 \S+ Weight$)");
         row("a unit that cannot be converted needs a choice", R"(
             A: tracker add Water --kind amount --target 8..
-            A: add 2 --tracker Water --at 2026-01-01
+            A: add Water 2 --at 2026-01-01
             A: tracker edit Water --field Value:cups => 1 entry cannot be converted.* correct-unit.* --keep-entries
             A: tracker correct-unit Water cups => Nothing was corrected.* --targets correct
             A: tracker correct-unit Water cups --targets correct => ^Corrected 1 entry from '' to 'cups'
             A: tracker edit Water --field Value:glasses --keep-entries
-            A: add 3glasses --tracker Water --at 2026-01-02
-            A: list => 3 glasses .* 2 cups
+            A: add Water 3glasses --at 2026-01-02
+            A: list --plain => 3 glasses .* 2 cups
             A: stats Water --json => "exactTotal": "3"
             A: tracker correct-unit Water mugs => --old-unit 'cups' \(1 entry\), --old-unit 'glasses' \(1 entry\)
             A: tracker correct-unit Water glasses --targets keep
@@ -150,14 +150,14 @@ private Q_SLOTS:
             A: tracker list => target=8 cups)");
         row("a corrected currency applies to spending and income", R"(
             A: tracker add Money --template money --field Amount:USD
-            A: add 45 --tracker Money --at 2026-01-01
-            A: add /1200 --tracker Money --at 2026-01-02
+            A: add Money 45 --at 2026-01-01
+            A: add Money /1200 --at 2026-01-02
             A: tracker correct-unit Money EUR => ^Corrected 2 entries from 'USD' to 'EUR'
             A: tracker list --json => ^(?!.*USD)
             A: stats Money --from 2026-01-01 --to 2026-01-31 --json => "balance": 1155)");
         row("a correction of listed entries asks about the sensor", R"(
             A: tracker add Weight --template weight
-            A: add 80 --tracker Weight --at 2020-01-01
+            A: add Weight 80 --at 2020-01-01
             A: sync
             sensor Weight: 176
             A: sync
@@ -166,7 +166,7 @@ private Q_SLOTS:
             A: sync
             sensor Weight: 176
             A: sync
-            A: list => ^(synced \S+ 79.8 \S+ Weight ){2}synced 2020-01-01 80.0 \S+ Weight$)");
+            A: list --plain => ^(synced \S+ 79.8 \S+ Weight ){2}synced 2020-01-01 80.0 \S+ Weight$)");
         row("a merge asks about contradicting settings", R"(
             A: tracker add Old --template weight --reminder 07:00 --goal 70
             A: tracker add New --template weight --reminder 08:00
@@ -193,8 +193,8 @@ private Q_SLOTS:
             A: tracker add Body --field Weight:kg
             sync
             AB: tracker edit Body --field Fat:%
-            A: add /20 --tracker Body --at 2026-01-01
-            B: add /22% --tracker Body --at 2026-01-02
+            A: add Body /20 --at 2026-01-01
+            B: add Body /22% --at 2026-01-02
             sync
             AB: stats Body --json => "Fat": \{ "count": 1,.* "Fat \(2\)": \{ "count": 1,
             B: tracker combine-fields Body "Fat (2)" Fat
@@ -203,10 +203,10 @@ private Q_SLOTS:
             AB: stats Body --json => "Fat": \{ "count": 2, "max": 22, "mean": 21,)x");
         row("ratings keep their scale", R"(
             A: tracker add Mood --field Mood::rating=Bad,OK,Good --field Run::check --target Run=3.. --per week
-            A: add Good --tracker Mood
+            A: add Mood Good
             A: tracker edit Mood --field Mood::rating=Awful,Bad,OK,Good,Great => add a new field
             A: tracker edit Mood --field Mood::rating=Low,OK,High
-            A: list => 3 High)");
+            A: list --plain => 3 High)");
         row("the server loses a confirmed edit", R"(
             sign in B
             A: tracker add Water --kind amount --default 1 --reminder 08:00 --target 5..
@@ -226,37 +226,37 @@ private Q_SLOTS:
             A: tracker add Body --field Weight:kg
             sync
             A: tracker edit Body --field Fat:%
-            A: add /20 --tracker Body --at 2026-01-01
+            A: add Body /20 --at 2026-01-01
             B: tracker edit Body --field Waist:cm --rename-field Weight=Mass
-            B: add 80/90 --tracker Body --at 2026-01-02
+            B: add Body 80/90 --at 2026-01-02
             sync
             AB: tracker list => Mass \(kg\) Fat \(%\) Waist \(cm\)$
-            AB: list => 2026-01-02 80//90 .* 2026-01-01 /20 )");
+            AB: list --plain => 2026-01-02 80//90 .* 2026-01-01 /20 )");
         row("a merged name leads to the target", R"(
             sign in B
             A: tracker add Old --field Weight:lb
             A: tracker add New --field Weight:kg
             sync
             A: tracker merge Old New
-            B: add 100 --tracker Old --at 2026-01-01
+            B: add Old 100 --at 2026-01-01
             sync
-            AB: list => ^synced 2026-01-01 100 \S+ Old$
-            B: add 220.462 --tracker Old --at 2026-01-02
+            AB: list --plain => ^synced 2026-01-01 100 \S+ Old$
+            B: add Old 220.462 --at 2026-01-02
             B: tracker merge Old New
             sync
-            AB: list => 2026-01-02 100 kg \S+ New synced 2026-01-01 45.36 kg \S+ New$)");
+            AB: list --plain => 2026-01-02 100 kg \S+ New synced 2026-01-01 45.36 kg \S+ New$)");
         row("opposite merges", R"(
             sign in B
             A: tracker add Old
             A: tracker add New
-            A: add 1 --tracker Old
-            A: add 2 --tracker New
+            A: add Old 1
+            A: add New 2
             sync
             A: tracker merge Old New
             B: tracker merge New Old
             sync
             AB: tracker list => New .*\[merged\].* Old .*\[merged\]
-            B: add 3 --tracker Old
+            B: add Old 3
             B: tracker merge Old New
             sync
             AB: tracker list => ^New measurement \S+ Value$
@@ -264,19 +264,19 @@ private Q_SLOTS:
         row("weeks start on one day", R"(
             sign in B
             A: tracker add Runs --kind amount
-            A: add 5 --tracker Runs --at 2026-03-01
-            A: add 3 --tracker Runs --at 2026-03-02
+            A: add Runs 5 --at 2026-03-01
+            A: add Runs 3 --at 2026-03-02
             B: tracker add Other
             sync
             AB: stats Runs --by week => 2026-02-23 \(partial\) 1 .* 2026-03-02 \(partial\) 1
-            B: settings --week-start sunday
+            B: settings edit --week-start sunday
             sync
             AB: stats Runs --by week => total 2026-03-01 \(partial\) 2 )");
         row("fields of several kinds", R"(
             A: tracker add Fuel --field Odometer:km --field Volume:L --field Price:EUR --field-kind Odometer=meter --field-kind Volume=amount
-            A: add 1000/40/1.5 --tracker Fuel --at 2026-01-01
-            A: add 1500/30/1.7 --tracker Fuel --at 2026-01-11
-            A: add --note Tires --tracker Fuel --at 2026-01-12
+            A: add Fuel 1000/40/1.5 --at 2026-01-01
+            A: add Fuel 1500/30/1.7 --at 2026-01-11
+            A: add Fuel --note Tires --at 2026-01-12
             A: stats Fuel => Odometer.* overall \(partial\) 2 500 .*Volume.* overall 2 35 30 40 70 .*Price.* overall 2 1.6 1.5 1.7 Latest 1.7 \S+ \([^)]*\)$)");
     }
 
@@ -307,7 +307,7 @@ private Q_SLOTS:
             B: import FOLDER/2.csv --tracker Dad --dates month-first => add --accept
             B: import FOLDER/2.csv --tracker Dad --dates month-first --accept
             B: import FOLDER/3.csv --accept => Several trackers have received .* --tracker Mom
-            B: list --tracker Mom => ^\S+ 2026-03-04 2 \S+ Mom \S+ 2026-03-02 1 \S+ Mom$)");
+            B: list Mom --plain => ^\S+ 2026-03-04 2 \S+ Mom \S+ 2026-03-02 1 \S+ Mom$)");
         row("a given profile needs no confirmation", R"(
             file 1.csv: Date,Mass|2026-02-14,160
             file 2.csv: Date,Mass,Waist|2026-02-15,161,90
@@ -320,7 +320,7 @@ private Q_SLOTS:
             A: import SAMPLES/calf.csv --tracker Calf --accept
             A: import SAMPLES/neck.csv --tracker Neck --accept => added: 3,
             A: import SAMPLES/neck.csv --tracker Neck --undo => Deleted 3 entries
-            A: list => ^\S+ 2026-02-28 39 \S+ Calf \S+ 2026-02-21 37.5 \S+ Calf \S+ 2026-02-14 38 \S+ Calf$
+            A: list --plain => ^\S+ 2026-02-28 39 \S+ Calf \S+ 2026-02-21 37.5 \S+ Calf \S+ 2026-02-14 38 \S+ Calf$
             A: import SAMPLES/again-first.csv --accept
             A: import SAMPLES/again-longer.csv --accept => added: 1,
             A: import SAMPLES/again-longer.csv --undo => Deleted 1 entry
@@ -333,12 +333,12 @@ private Q_SLOTS:
             B: import SAMPLES/score-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
             B: import SAMPLES/card-february.csv
             B: import SAMPLES/card-march.csv
-            B: list --tracker Amount => 03-15 53.15 .* -6.20 .* -40.75 .* -12.40)");
+            B: list Amount --plain => 03-15 53.15 .* -6.20 .* -40.75 .* -12.40)");
         row("values without a unit", R"(
             A: import SAMPLES/weight-kg.csv --accept
             A: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
             A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb --role 3=value
-            A: list => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
+            A: list --plain => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
         row("ratings of another scale", R"(
             file 1.csv: Date,Mood|2026-02-14,4|2026-02-15,7|2026-02-16,9
             AB: tracker add Mood --template mood
@@ -374,16 +374,16 @@ private Q_SLOTS:
             file card.csv: Day,Cost|2026-02-15,7
             A: tracker add Expenses --template money
             A: import FOLDER/bank.csv --tracker Expenses --accept
-            A: list => 2026-02-14 5.00
+            A: list --plain => 2026-02-14 5.00
             B: import FOLDER/bank.csv --tracker Bank --accept
             B: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --set signs=reverse
             B: import FOLDER/card.csv --tracker Bank --accept --set signs=reverse
-            B: list => 2026-02-15 -7 )");
+            B: list --plain => 2026-02-15 -7 )");
         row("typed entries and corrected rows", R"(
             file 1.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,|2026-02-16,72,
             file 2.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,party|2026-02-16,72.5,
             A: tracker add Weight
-            A: add 70 --tracker Weight --at 2026-02-14T07:12
+            A: add Weight 70 --at 2026-02-14T07:12
             A: import FOLDER/1.csv --accept => added: 2, changed: 0, duplicates: 1,
             A: import FOLDER/2.csv --accept => resemble an existing entry: 2
             A: import FOLDER/2.csv --similar update => added: 0, changed: 2, duplicates: 1,
@@ -408,63 +408,63 @@ private Q_SLOTS:
         row("each sheet keeps its profile", R"x(
             A: import SAMPLES/sheets-with-one-header.ods --set scale=2.2=10 --accept => added: 4,
             A: import SAMPLES/sheets-with-one-header.ods => added: 0, changed: 0, duplicates: 4,
-            A: list --tracker "Weight (Dog)" => ^\S+ 2026-02-14 45 )x");
+            A: list "Weight (Dog)" --plain => ^\S+ 2026-02-14 45 )x");
         row("a spreadsheet export has replaced meters and other zones", R"(
             A: tracker add Gas --template gas
-            A: add 900 --tracker Gas --at 2026-01-01
-            A: add 5 --tracker Gas --at 2026-02-01 --old-meter 950
-            A: add 25 --tracker Gas --at 2026-03-01T09:00+09:00
-            A: add 7 --at 2026-03-02
+            A: add Gas 900 --at 2026-01-01
+            A: add Gas 5 --at 2026-02-01 --old-meter 950
+            A: add Gas 25 --at 2026-03-01T09:00+09:00
+            A: add General 7 --at 2026-03-02
             A: export FOLDER/sheet.csv --spreadsheet
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 4,
             B: import FOLDER/sheet.csv --accept => added: 4,
             AB: stats Gas --json => "exactTotal": "70"
-            B: list => ^\S+ 2026-03-02 7 \S+ General \S+ 2026-03-01T09:00:00\+09:00 25 )");
+            B: list --plain => ^\S+ 2026-03-02 7 \S+ General \S+ 2026-03-01T09:00:00\+09:00 25 )");
         row("a tracker is named like a direction or a unit", R"(
             file 1.csv: Date,Tracker,Count|2026-01-01,Steps,8000|2026-01-02,Steps,9000
             A: tracker add Expenses --template money
-            A: add 11 --tracker Expenses --at 2026-01-01T09:00:01.250Z
-            A: add 22 --tracker Expenses --at 2026-01-02T09:00:02.500Z
+            A: add Expenses 11 --at 2026-01-01T09:00:01.250Z
+            A: add Expenses 22 --at 2026-01-02T09:00:02.500Z
             A: export FOLDER/sheet.csv --spreadsheet
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 2,
             A: import FOLDER/sheet.csv --tracker Other --accept => already has many
             B: import FOLDER/sheet.csv --accept => added: 2,
-            B: list --tracker Expenses => ^\S+ \S+ 22.00 .* 11.00
+            B: list Expenses --plain => ^\S+ \S+ 22.00 .* 11.00
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
         row("another tracker has the rows with another UTC offset", R"(
             file 1.csv: Time,Count|2026-01-01T09:00:00+01:00,11|2026-01-02T09:00:00+01:00,22
             A: tracker add Steps
-            A: add 11 --tracker Steps --at 2026-01-01T17:00:00+09:00
-            A: add 22 --tracker Steps --at 2026-01-02T17:00:00+09:00
+            A: add Steps 11 --at 2026-01-01T17:00:00+09:00
+            A: add Steps 22 --at 2026-01-02T17:00:00+09:00
             A: import FOLDER/1.csv --tracker Other --accept => already has many)");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
             A: tracker add Cash --template money
-            A: add 3 --tracker Cash --at 2026-01-03
+            A: add Cash 3 --at 2026-01-03
             A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900,00 € in total
-            A: list --tracker Bank => 2026-01-02 -2 .* 2026-01-01 -1 )");
+            A: list Bank --plain => 2026-01-02 -2 .* 2026-01-01 -1 )");
         row("a spreadsheet export has entries without values", R"(
             A: tracker add Weight --template weight
             A: tracker add Diary --field Value
-            A: add 80 --tracker Weight --at 2026-01-01
-            A: add --tracker Weight --note away --at 2026-01-02
-            A: add --tracker Diary --note rain --at 2026-01-03
-            A: add --note idea --at 2026-01-04
+            A: add Weight 80 --at 2026-01-01
+            A: add Weight --note away --at 2026-01-02
+            A: add Diary --note rain --at 2026-01-03
+            A: add General --note idea --at 2026-01-04
             A: export FOLDER/sheet.csv --spreadsheet
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 4,
             B: import FOLDER/sheet.csv --accept => added: 4,
             B: import FOLDER/sheet.csv => added: 0, changed: 0, duplicates: 4,
-            AB: list => 2026-01-04 .*idea.* 2026-01-03 .*Diary.*rain.* 2026-01-02 .*Weight.*away)");
+            AB: list --plain => 2026-01-04 .*idea.* 2026-01-03 .*Diary.*rain.* 2026-01-02 .*Weight.*away)");
         row("search and sorting use the names of trackers", R"(
             A: tracker add Apples --field Count
             A: tracker add Beans --field Count
-            A: add 1 --tracker Apples
-            A: add 2 --tracker Beans
+            A: add Apples 1
+            A: add Beans 2
             A: tracker rename Apples Pears
-            A: list --search pear => ^\S+ \S+ 1 \S+ Pears$
+            A: list --search pear --plain => ^\S+ \S+ 1 \S+ Pears$
             A: list --search apples --json => "entries": \[ ?\]
             A: list --search - --json => "entries": \[ ?\]
-            A: list --sort tracker => Beans .* Pears$)");
+            A: list --sort tracker --plain => Beans .* Pears$)");
         row("equal payments", R"(
             file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5
@@ -479,7 +479,7 @@ private Q_SLOTS:
             AB: import FOLDER/2.ofx => resemble
             A: import FOLDER/2.ofx --similar update
             A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
-            A: list => ^\S+ 2026-02-16 -23.00 \S+ Amount$
+            A: list --plain => ^\S+ 2026-02-16 -23.00 \S+ Amount$
             B: import FOLDER/2.ofx --similar keep-both => added: 1,
             B: import FOLDER/2.ofx => added: 0, changed: 0, duplicates: 1,)");
         row("opposite merges of two imports", R"(
@@ -492,7 +492,7 @@ private Q_SLOTS:
             A: tracker merge One Two --duplicates remove
             B: tracker merge Two One --duplicates remove
             sync
-            AB: list => ^synced \S+ //77 \S+ Two synced \S+ 124/79/62 \S+ (One|Two) synced \S+ 131/84/66 \S+ (One|Two)$
+            AB: list --plain => ^synced \S+ //77 \S+ Two synced \S+ 124/79/62 \S+ (One|Two) synced \S+ 131/84/66 \S+ (One|Two)$
             AB: import SAMPLES/pressure-and-lone-pulse.csv --tracker Two --accept => added: 0, changed: 0, duplicates: 3,)");
         row("undo keeps the entries of another device", R"(
             sign in B
@@ -500,7 +500,7 @@ private Q_SLOTS:
             sync
             B: import SAMPLES/again-first.csv --undo => Deleted 0 entries
             sync
-            AB: list => Cinema.*Kiosk.*Bakery)");
+            AB: list --plain => Cinema.*Kiosk.*Bakery)");
         row("an import does not yield to a deletion", R"(
             sign in B
             A: tracker add Bank --kind amount
@@ -512,7 +512,7 @@ private Q_SLOTS:
             B: sync => conflicts: 3
             B: resolve --all --keep mine
             sync
-            AB: list => Cinema.*Kiosk.*Bakery)");
+            AB: list --plain => Cinema.*Kiosk.*Bakery)");
     }
 
     void importsEachRowOnce() { runScript(); }
@@ -539,7 +539,7 @@ private Q_SLOTS:
             A: due list => ^$)"_s.arg(QLatin1StringView(edit)));
         }
         row("the rent is typed, and due too", uR"(
-            A: add 900 --tracker Home --at 2026-02-10
+            A: add Home 900 --at 2026-02-10
             A: recurring add Home 900 --on 1 --note Landlord --from 2026-02-01
             A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm => added: 0, changed: 1,)"_s);
         row("one device adds the rent while another imports it", uR"(
@@ -554,26 +554,26 @@ private Q_SLOTS:
         row("one device types the rent while another imports it", uR"(
             sign in B
             sync
-            A: add 900 --tracker Home --at 2026-02-01
+            A: add Home 900 --at 2026-02-01
             B: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse
             sync
             AB: stats Home => Entry of 2026-02-01: A payment of .* is already recorded)"_s);
         row("a rejected pair is not questioned again", uR"(
-            A: add 900 --tracker Home --at 2026-02-01
+            A: add Home 900 --at 2026-02-01
             A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --pairs keep-both => added: 1,
             A: stats Home => ^(?!.*already recorded))"_s);
         row("a salary varies", uR"(
             file pay.csv: Date,Payee,Amount|2026-02-03,Acme,3100
             A: recurring add Home /3000 --on 1 --note Salary --from 2026-02-01
             A: import FOLDER/pay.csv --tracker Home --accept --set signs=reverse --pairs confirm
-            A: list => ^\S+ 2026-02-01 /3100.00 \S+ Home Salary$
+            A: list --plain => ^\S+ 2026-02-01 /3100.00 \S+ Home Salary$
             A: due list => ^$)"_s);
         row("two coffees remain two on every device and after a merge", uR"(
             sign in B
             file later.csv: Date,Payee,Amount|2026-02-04,CAFE ROMA,-3|2026-02-04,CAFE ROMA,-3|2026-02-05,CAFE ROMA,-3
-            A: add 3 --tracker Home --at 2026-02-02 --note Coffee
+            A: add Home 3 --at 2026-02-02 --note Coffee
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm => added: 1, changed: 1,
-            A: list => ^\S+ 2026-02-04 3.00 \S+ Home CAFE ROMA \S+ 2026-02-02 3.00 \S+ Home Coffee$
+            A: list --plain => ^\S+ 2026-02-04 3.00 \S+ Home CAFE ROMA \S+ 2026-02-02 3.00 \S+ Home Coffee$
             A: tracker add Flat --template money
             sync
             AB: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,
@@ -581,50 +581,50 @@ private Q_SLOTS:
             B: import FOLDER/later.csv --tracker Flat --accept => added: 1, changed: 0, duplicates: 2,)"_s);
         row("two offline devices confirm the same pair", uR"(
             sign in B
-            A: add 900 --tracker Home --at 2026-02-01 --note Rent
+            A: add Home 900 --at 2026-02-01 --note Rent
             sync
             AB: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
             sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent$
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home Rent$
             A: delete NEWEST
             sync
             AB: import FOLDER/rent.csv --tracker Home => added: 0,.* that you have deleted)"_s);
         row("a rejected pair is not offered again", uR"(
-            A: add 3 --tracker Home --at 2026-02-02
-            A: add 3 --tracker Home --at 2026-02-03
+            A: add Home 3 --at 2026-02-02
+            A: add Home 3 --at 2026-02-03
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs keep-both --dry-run => added: 2, changed: 0,
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=3 => has no pair 3
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=2 => added: 1, changed: 1,
             A: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,)"_s);
         row("undo reverts a pair, and keeps a later edit", uR"(
-            A: add 880 --tracker Home --at 2026-02-01 --note Landlord
+            A: add Home 880 --at 2026-02-01 --note Landlord
             A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
             A: edit NEWEST --note "My landlord"
             A: import FOLDER/rent.csv --undo => Deleted 0 entries. Reverted 1 entry.
-            A: list => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
+            A: list --plain => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
             A: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
         row("the same statement arrives in another format", uR"(
             file rent.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260203<TRNAMT>-900<FITID>7</STMTTRN></OFX>
-            A: add 900 --tracker Home --at 2026-01-30 --note Rent
+            A: add Home 900 --at 2026-01-30 --note Rent
             A: import FOLDER/rent.ofx --tracker Home --pairs confirm => added: 0, changed: 1,
             A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse => already has .*Rent
             A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --similar update
-            A: list => ^\S+ 2026-01-30 900.00 \S+ Home Rent$)"_s);
+            A: list --plain => ^\S+ 2026-01-30 900.00 \S+ Home Rent$)"_s);
         row("two offline devices import a row, and one pairs it", uR"(
             sign in B
             sync
-            A: add 900 --tracker Home --at 2026-02-01 --note Rent
+            A: add Home 900 --at 2026-02-01 --note Rent
             AB: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --pairs confirm
             sync
             AB: stats Home => Entry of 2026-02-03: A payment of .* is already recorded)"_s);
         row("the source corrects a paired row", uR"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>-20<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260216<TRNAMT>-23<FITID>7</STMTTRN></OFX>
-            A: add 20 --tracker Home --at 2026-02-12 --note Pizza
+            A: add Home 20 --at 2026-02-12 --note Pizza
             A: import FOLDER/1.ofx --tracker Home --pairs confirm
             A: import FOLDER/1.ofx --tracker Home => added: 0, changed: 0, duplicates: 1,
             A: import FOLDER/2.ofx --tracker Home --similar update
-            A: list => ^\S+ 2026-02-12 23.00 \S+ Home Pizza$)"_s);
+            A: list --plain => ^\S+ 2026-02-12 23.00 \S+ Home Pizza$)"_s);
     }
 
     void pairsRowsWithPayments() { runScript(); }
@@ -649,15 +649,15 @@ private Q_SLOTS:
             A: tracker skip Gym 2026-02-25
             B: tracker skip Gym 2026-02-25
             today is 2026-02-27
-            B: add --tracker Gym
+            B: add Gym
             sync
             AB: stats Gym --json => "best": 11, "current": 11)");
         row("the way to a goal", R"(
             sign in B
             today is 2026-03-29
             A: tracker add Weight --template weight --goal 75,2026-03-01
-            A: add 82.0 --tracker Weight --at 2026-03-01
-            A: add 79.8 --tracker Weight --at 2026-03-29
+            A: add Weight 82.0 --at 2026-03-01
+            A: add Weight 79.8 --at 2026-03-29
             sync
             AB: stats Weight => 31% \(4\.8 kg to go\) Lost 2\.2 kg
             AB: stats Weight --json => "changePerWeek": -0\.55,
@@ -666,10 +666,10 @@ private Q_SLOTS:
         row("a salary does not reduce spending, but a refund does", R"(
             sign in B
             A: tracker add Home --template money --month-start 25
-            A: add /2000 --tracker Home --at 2026-01-25
-            A: add 100 --tracker Home --at 2026-02-24
-            A: add -30 --tracker Home --at 2026-02-24
-            A: add 7 --tracker Home --at 2026-02-25
+            A: add Home /2000 --at 2026-01-25
+            A: add Home 100 --at 2026-02-24
+            A: add Home -30 --at 2026-02-24
+            A: add Home 7 --at 2026-02-25
             sync
             AB: stats Home --by month --json => "balance": 1930, "end": "2026-02-24",.* "income": 2000,.* "spending": 70, "start": "2026-01-25")");
         row("two offline devices add the rent once", R"(
@@ -680,11 +680,11 @@ private Q_SLOTS:
             sync
             today is 2026-03-01
             sync
-            AB: list => ^$
+            AB: list --plain => ^$
             AB: due add --all => ^Added 2 entries.$
             sync
             AB: due list => ^$
-            AB: list => ^synced 2026-02-28 900.00 \S+ Home Rent synced 2026-01-31 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-28 900.00 \S+ Home Rent synced 2026-01-31 900.00 \S+ Home Rent$)");
         row("a skipped or edited item stays settled", R"(
             sign in B
             today is 2026-01-30
@@ -694,11 +694,11 @@ private Q_SLOTS:
             today is 2026-03-01
             A: due add Rent => 2 items are due
             A: due add Rent --period 2026-02
-            A: edit NEWEST --value 850 --at 2026-01-05 --note Flat
+            A: edit NEWEST 850 --at 2026-01-05 --note Flat
             B: due skip Rent --period 2026-03
             sync
             AB: due list => ^$
-            AB: list => ^synced 2026-01-05 850.00 \S+ Home Flat$)");
+            AB: list --plain => ^synced 2026-01-05 850.00 \S+ Home Flat$)");
         row("a newer rule changes no entry", R"(
             sign in B
             today is 2026-01-30
@@ -711,7 +711,7 @@ private Q_SLOTS:
             today is 2026-02-03
             sync
             AB: due list => ^$
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home Rent$)");
         row("a wrong clock creates no entries", R"(
             sign in B
             today is 2026-01-30
@@ -720,20 +720,20 @@ private Q_SLOTS:
             sync
             today is 2036-01-30
             sync
-            A: list => ^$
+            A: list --plain => ^$
             today is 2026-02-01
             A: due add --all
             today is 2026-06-02
             A: due skip --all => Skipped items: 4
             today is 2026-07-01
             A: due add --all
-            A: list => ^\S+ 2026-07-01 900.00 \S+ Home Rent \S+ 2026-02-01 900.00 \S+ Home Rent$)");
+            A: list --plain => ^\S+ 2026-07-01 900.00 \S+ Home Rent \S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a short statement raises the question of its signs", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
             A: tracker add Home --template money
             A: import FOLDER/bank.csv --tracker Home --accept => Which sign does spending have
             A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --set received=income
-            A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
+            A: list --plain => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import settles a period, even before it is due", R"(
             sign in B
             today is 2026-01-01
@@ -745,13 +745,13 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
             sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-15 12.00 \S+ Home Shop synced 2026-01-01 900.00 \S+ Home Rent$
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-15 12.00 \S+ Home Shop synced 2026-01-01 900.00 \S+ Home Rent$
             AB: import FOLDER/bank.csv --tracker Home --accept => added: 0, changed: 0, duplicates: 3,
             AB: due list => ^$
             A: import FOLDER/bank.csv --undo => Deleted 3 entries
             A: due add --all
             sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("an imported salary does not reduce spending", R"(
             sign in B
             file 1.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-09,Shop,-20|2026-01-10,Shop,-25|2026-01-12,Workwear,10|2026-01-24,Work 01/26,3000
@@ -780,16 +780,16 @@ private Q_SLOTS:
         row("a statement does not double typed income", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
             A: tracker add Home --template money
-            A: add /3000 --tracker Home --at 2026-01-24
+            A: add Home /3000 --at 2026-01-24
             A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --pairs confirm => added: 2, changed: 1,
-            A: list => ^\S+ 2026-01-24 /3000.00 \S+ Home Work \S+ 2026-01-10 )");
+            A: list --plain => ^\S+ 2026-01-24 /3000.00 \S+ Home Work \S+ 2026-01-10 )");
         row("a corrected salary stays income", R"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2000<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2100<FITID>7</STMTTRN></OFX>
             A: import FOLDER/1.ofx --set received=income
             A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
             A: import FOLDER/2.ofx --similar update
-            A: list => ^\S+ 2026-02-14 /2100.00 \S+ Amount$)");
+            A: list --plain => ^\S+ 2026-02-14 /2100.00 \S+ Amount$)");
         row("a bank import settles the first period of an empty tracker", R"(
             today is 2026-01-31
             file bank.csv: Date,Payee,Amount|2026-01-30,Landlord,-900
@@ -798,7 +798,7 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
             A: due list => ^$
-            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
+            A: list --plain => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("undoing an import reopens the period of each removed row", R"(
             today is 2026-02-05
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-02-02,Landlord,-900
@@ -808,7 +808,7 @@ private Q_SLOTS:
             A: edit NEWEST --note Late
             A: import FOLDER/bank.csv --undo => Deleted 2 entries
             A: due add --all
-            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
+            A: list --plain => ^\S+ 2026-02-01 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
         row("another day leaves one entry in each month", R"(
             today is 2026-01-26
             A: tracker add Home --template money
@@ -819,7 +819,7 @@ private Q_SLOTS:
             A: recurring edit Rent --on 20 --from 2026-03-10 => next=2026-04-20
             today is 2026-04-30
             A: due add --all
-            A: list => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
+            A: list --plain => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
         row("correcting the day of a new rule creates no past entry", R"(
             today is 2026-01-20
             A: tracker add Home --template money
@@ -827,7 +827,7 @@ private Q_SLOTS:
             A: recurring edit Rent --on 1
             today is 2026-02-01
             A: due add --all
-            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
+            A: list --plain => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a later change keeps the entries until then", R"(
             sign in B
             today is 2026-01-20
@@ -839,7 +839,7 @@ private Q_SLOTS:
             today is 2026-04-01
             AB: due add --all
             sync
-            AB: list => ^synced 2026-04-01 950.00 \S+ Home Rent synced 2026-03-01 900.00 \S+ Home Rent synced 2026-02-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-04-01 950.00 \S+ Home Rent synced 2026-03-01 900.00 \S+ Home Rent synced 2026-02-01 900.00 \S+ Home Rent$)");
         row("a change keeps the months of a quarterly entry", R"(
             today is 2026-01-15
             A: tracker add Home --template money
@@ -854,12 +854,12 @@ private Q_SLOTS:
             sync
             today is 2026-02-01
             A: due add Rent
-            B: due add Rent --value 870
+            B: due add Rent 870
             A: sync
             B: sync => conflicts: 1
             B: resolve --all --keep mine
             sync
-            AB: list => ^synced 2026-02-01 870.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 870.00 \S+ Home Rent$)");
         for (const auto &[side, amount] : {std::pair("mine", 980), std::pair("theirs", 950)}) {
             QTest::addRow("due items follow the kept rule: %s", side) << uR"(
             sign in B
@@ -877,7 +877,7 @@ private Q_SLOTS:
             sync
             AB: due add --all
             sync
-            AB: list => ^synced 2026-02-01 %2.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(side))
+            AB: list --plain => ^synced 2026-02-01 %2.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(side))
                                                                              .arg(amount);
         }
         row("another schedule keeps an offline edit", R"(
@@ -888,12 +888,12 @@ private Q_SLOTS:
             A: due add --all
             sync
             A: recurring edit Rent --on 1/3 --from 2026-01-01
-            B: edit NEWEST --value 850
+            B: edit NEWEST 850
             sync
             B: recurring edit Rent --on 1 --from 2026-01-01
             sync
             AB: due list => ^$
-            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("the period of a deleted entry is due again", R"(
             sign in B
             today is 2026-02-05
@@ -904,9 +904,9 @@ private Q_SLOTS:
             A: delete NEWEST
             sync
             AB: due list => ^\S+ 2026-02 2026-02-01 900.00 Home Rent$
-            B: due add Rent --value 880
+            B: due add Rent 880
             sync
-            AB: list => ^synced 2026-02-01 880.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 880.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("an occurrence can be restored after its period has left the schedule", R"(
             sign in B
             today is 2026-02-05
@@ -917,7 +917,7 @@ private Q_SLOTS:
             A: recurring edit Rent --on 1/3 --from 2026-01-01
             A: undelete SAME
             sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         for (const auto &[name, steps, note] :
              {std::tuple("a restored occurrence", "B: delete NEWEST\nsync\nA: undelete SAME\nsync", "Rent"),
               std::tuple("an imported payment",
@@ -926,7 +926,8 @@ private Q_SLOTS:
                          "B: import FOLDER/bank.csv --tracker Home --accept --pairs confirm\nsync\n"
                          "B: import FOLDER/bank.csv --undo\nsync",
                          "Rent")}) {
-            QTest::addRow("changing a schedule back keeps %s", name) << uR"(
+            QTest::addRow("changing a schedule back keeps %s", name)
+                << uR"(
             sign in B
             today is 2026-02-05
             file bank.csv: Date,Payee,Amount|2026-02-01,Landlord,-900
@@ -940,24 +941,24 @@ private Q_SLOTS:
             A: recurring edit Rent --on 1 --from 2026-01-01
             sync
             AB: due list => ^$
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home %2 synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(
-                QLatin1StringView(steps), QLatin1StringView(note));
+            AB: list --plain => ^synced 2026-02-01 900.00 \S+ Home %2 synced 2026-01-01 900.00 \S+ Home Rent$)"_s
+                       .arg(QLatin1StringView(steps), QLatin1StringView(note));
         }
         row("a second weekday reopens no past week", R"(
             today is 2026-02-10
             A: tracker add Home --template money
             A: recurring add Home 20 --on mon --note Lesson --from 2026-02-02
             A: due add --all
-            A: edit NEWEST --value 25
+            A: edit NEWEST 25
             A: recurring edit Lesson --on mon,thu --from 2026-02-02
             A: due list => ^$
             A: recurring edit Lesson --on mon --from 2026-02-02
             A: due list => ^$
-            A: list => ^\S+ 2026-02-09 25.00 \S+ Home Lesson \S+ 2026-02-02 20.00 \S+ Home Lesson$)");
+            A: list --plain => ^\S+ 2026-02-09 25.00 \S+ Home Lesson \S+ 2026-02-02 20.00 \S+ Home Lesson$)");
         row("a typed rent settles its period", R"(
             today is 2026-02-05
             A: tracker add Home --template money
-            A: add 900 --tracker Home --at 2026-02-02 --label Housing
+            A: add Home 900 --at 2026-02-02 --label Housing
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all => due use.* Added 1 entry. Left out: \S+ 2026-02 .* similar entry: 2026-02-02 900.00
             A: due add Rent --json => DUE_QUESTION.* "added": 0
@@ -974,18 +975,18 @@ private Q_SLOTS:
             A: due list => ^$
             A: tracker unarchive Home
             A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
-            A: list => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
+            A: list --plain => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
         row("a restored tracker lacks the entries that were deleted before it", R"(
             sign in B
             A: tracker add Home --template money
-            A: add 5 --tracker Home
-            A: add 7 --tracker Home
+            A: add Home 5
+            A: add Home 7
             sync
             A: delete NEWEST
             sync
             A: tracker delete Home --yes
             sync
-            AB: tracker restore Home --with-entries => Restored Home and 1 entry)");
+            AB: tracker undelete Home --with-entries => Restored Home and 1 entry)");
         row("nothing is due while a tracker is deleted", R"(
             today is 2026-03-01
             A: tracker add Home --template money
@@ -994,20 +995,20 @@ private Q_SLOTS:
             A: tracker delete Home --yes
             today is 2026-03-15
             A: due list => ^$
-            A: tracker restore Home --with-entries
+            A: tracker undelete Home --with-entries
             A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
-            A: list => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
+            A: list --plain => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
         row("a goal starts today, and a budget with its period", R"(
             today is 2026-03-10
             A: tracker add Weight --template weight
-            A: add 70 --tracker Weight --at 2024-01-01
-            A: add 85 --tracker Weight
+            A: add Weight 70 --at 2024-01-01
+            A: add Weight 85
             A: tracker edit Weight --goal 78
             A: tracker add Home --template money --month-start 25
             A: tracker edit Home --target ..800
-            A: list --show unsynced --tracker Home => target Home field="amount" from="2026-02-25"
+            A: list Home --show unsynced --plain => target Home field="amount" from="2026-02-25"
             today is 2026-03-20
-            A: add 84 --tracker Weight
+            A: add Weight 84
             A: stats Weight --json => "percent": 14, "start": 85,)");
         row("another price or height is a change or a correction", R"(
             A: tracker add Power --template electricity
@@ -1025,8 +1026,8 @@ private Q_SLOTS:
             today is 2026-02-01
             A: tracker add Power --template electricity
             sync
-            A: add 1000 --tracker Power --at 2026-01-01T00:00
-            A: add 1310 --tracker Power --at 2026-02-01T00:00
+            A: add Power 1000 --at 2026-01-01T00:00
+            A: add Power 1310 --at 2026-02-01T00:00
             A: tracker price Power 0.30 --standing-charge 12 --currency EUR
             sync
             B: tracker price Power 0.40 --from 2026-01-16
@@ -1036,11 +1037,11 @@ private Q_SLOTS:
             sign in B
             A: tracker add Body --template weight --height 17 => not a height
             A: tracker add Body --template weight --height 1.80
-            A: add 72 --tracker Body
+            A: add Body 72
             A: tracker add Car --kind amount --field Fuel:L --field Distance:km --formula Economy=Fuel/Distance*100
-            A: add 30/500 --tracker Car --at 2026-01-01
-            A: add 10/100 --tracker Car --at 2026-01-02
-            A: add 20/0 --tracker Car --at 2026-02-01
+            A: add Car 30/500 --at 2026-01-01
+            A: add Car 10/100 --at 2026-01-02
+            A: add Car 20/0 --at 2026-02-01
             sync
             AB: stats Body => BMI.* overall( \(partial\))? 1 22\.2 22\.2
             B: tracker edit Body --field Weight:lb
@@ -1065,7 +1066,7 @@ private Q_SLOTS:
             sign in B
             today is 2026-03-10
             A: tracker add Home --template money --field Amount:EUR --month-start 25
-            A: add 60 --tracker Home --at 2026-02-25 --label Food
+            A: add Home 60 --at 2026-02-25 --label Food
             sync
             A: tracker edit Home --budget Food=100 => budget=100\S* per month label=Food .*2026-02-25
             B: tracker edit Home --budget Fun=40
@@ -1082,14 +1083,14 @@ private Q_SLOTS:
         row("glucose by label", R"(
             sign in B
             A: tracker add Glucose --template glucose --field Glucose:mg/dL
-            A: add 95 --tracker Glucose --label fasting
-            A: add 99 --tracker Glucose --label Fasting
-            A: add 170 --tracker Glucose --label "after meal"
-            A: add 160 --tracker Glucose --label "after meal"
+            A: add Glucose 95 --label fasting
+            A: add Glucose 99 --label Fasting
+            A: add Glucose 170 --label "after meal"
+            A: add Glucose 160 --label "after meal"
             sync
             AB: stats Glucose --label fasting => overall( \(partial\))? 2 97 95 99
             AB: stats Glucose --label "after meal" => overall( \(partial\))? 2 165 160 170
-            AB: list --search 170 => ^\S+ \S+ 170 [^0-9]*\S+ Glucose \S*after meal\S*$
+            AB: list --search 170 --plain => ^\S+ \S+ 170 [^0-9]*\S+ Glucose \S*after meal\S*$
             AB: list --search 17 --json => "entries": \[ ?\])");
     }
 

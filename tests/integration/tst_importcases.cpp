@@ -18,7 +18,7 @@ private Q_SLOTS:
             file 1.csv: Date,Score,Asleep (min),Awake (min)|2026-02-14,82,450,31|2026-02-15,67,375,58
             file 2.csv: Date,Score,Asleep (min),Awake (min)|2026-02-16,90,495,22
             B: tracker add Sleep --template sleep
-            B: add 7:00 --tracker Sleep --at 2026-02-01
+            B: add Sleep 7:00 --at 2026-02-01
             B: import FOLDER/1.csv --tracker Sleep --accept => Which column .*Nothing was imported. Add --field Duration=3
             B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=2 => too large for hours
             B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=3
@@ -106,7 +106,7 @@ private Q_SLOTS:
         row("consumption is no meter reading", R"x(
             file 1.csv: Start,Used (kWh)|2026-02-14 17:00,0.31|2026-02-14 17:30,0.46|2026-02-14 18:00,0.73
             B: tracker add Electricity --template electricity
-            B: add 1200 --tracker Electricity --at 2026-02-01
+            B: add Electricity 1200 --at 2026-02-01
             B: import FOLDER/1.csv --tracker Electricity --accept => amounts used. Nothing was imported. Add --map 'Used=Electricity 2'
             B: import FOLDER/1.csv --tracker Electricity --accept --map "Used=Electricity 2" => 1.5 kWh in total)x");
         row("meter readings are not added up", R"x(
@@ -138,7 +138,7 @@ private Q_SLOTS:
             file 1.csv: Date,Sys,Dia,Pulse|2026-02-01,120,80,60
             B: import FOLDER/1.csv --template blood-pressure --accept --field Diastolic=4
             B: import FOLDER/1.csv --accept --field Diastolic=3 --field Pulse=4 --similar update => added: 0, changed: 1,
-            B: list => 120/80/60)x");
+            B: list --plain => 120/80/60)x");
         row("a journal gets the days without a mood", R"x(
             file 1.csv: Date,Mood,Text|2026-02-03,4,Sunny|2026-02-04,,Rain
             B: import FOLDER/1.csv --template journal --accept => added: 2,)x");
@@ -232,7 +232,7 @@ private Q_SLOTS:
             A: import FOLDER/3.csv --accept => new tracker 'Amount \(SEK\)'
             A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 1,
             A: tracker add Plain --kind amount --field Amount
-            A: add 5 --tracker Plain
+            A: add Plain 5
             A: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => has no currency)x");
     }
 
@@ -251,10 +251,10 @@ private Q_SLOTS:
             A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01 --until 2026-02-28
             A: due add --all
-            A: add 43.17 --tracker Home --at 2026-02-03 --label House
-            A: add 3.20 --tracker Home --at 2026-02-07 --label Food --note Bread
-            A: add 22 --tracker Home --at 2026-02-14 --note Pizzeria
-            A: add 61.05 --tracker Home --at 2026-02-27
+            A: add Home 43.17 --at 2026-02-03 --label House
+            A: add Home 3.20 --at 2026-02-07 --label Food --note Bread
+            A: add Home 22 --at 2026-02-14 --note Pizzeria
+            A: add Home 61.05 --at 2026-02-27
             A: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 3,
             sync
             B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 1, duplicates: 2,
@@ -329,28 +329,28 @@ private Q_SLOTS:
         row("a payment is typed after its booking", R"x(
             file 1.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-07,KIOSK,-2
             B: tracker add Home --template money
-            B: add 43.17 --tracker Home --at 2026-02-09 --label House
+            B: add Home 43.17 --at 2026-02-09 --label House
             B: import FOLDER/1.csv --accept --pairs confirm => added: 1, changed: 1,)x");
         row("a paired statement goes to a second tracker", R"x(
             file 1.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-09,PIZZERIA,-25
             file 2.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-09,PIZZERIA,-25|2026-02-11,KIOSK,-2|2026-02-12,BUS,-3
             B: tracker add Home --template money
-            B: add 43.17 --tracker Home --at 2026-02-03
-            B: add 25 --tracker Home --at 2026-02-07
+            B: add Home 43.17 --at 2026-02-03
+            B: add Home 25 --at 2026-02-07
             B: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 2,
             B: import FOLDER/2.csv --tracker Card --accept => .Home. already has .*Nothing was imported)x");
         row("a weight is typed some minutes after the scale has stored it", R"x(
             file 1.csv: Date,Weight (kg)|2026-02-14 07:02,80.2|2026-02-14 19:00,80.2|2026-02-15 07:01,80.4
             A: tracker add Weight --template weight
-            A: add 80.2 --tracker Weight --at 2026-02-14T07:05
-            A: add 79.9 --tracker Weight --at 2026-02-15T07:20
+            A: add Weight 80.2 --at 2026-02-14T07:05
+            A: add Weight 79.9 --at 2026-02-15T07:20
             A: import FOLDER/1.csv --accept => resemble an existing entry: 1\.
             A: import FOLDER/1.csv --accept --similar update => added: 2, changed: 1,
             A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
         row("a typed night and the record of a band", R"x(
             file 1.csv: End,Asleep (min)|2026-02-14 06:50,443|2026-02-14 15:00,40|2026-02-15 07:00,480
             B: tracker add Sleep --template sleep
-            B: add 7:00 --tracker Sleep --at 2026-02-14
+            B: add Sleep 7:00 --at 2026-02-14
             B: import FOLDER/1.csv --tracker Sleep --accept => resemble an existing entry: 1\.
             B: import FOLDER/1.csv --tracker Sleep --accept --similar update => added: 2, changed: 1,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
@@ -360,7 +360,7 @@ private Q_SLOTS:
             AB: import SAMPLES/again-first.csv --accept
             A: sync
             B: sync => conflicts: 1
-            B: list => ^(?!.*Cinema.*Cinema).*Cinema.*Kiosk.*Bakery)x");
+            B: list --plain => ^(?!.*Cinema.*Cinema).*Cinema.*Kiosk.*Bakery)x");
         row("other columns of a deleted row", R"x(
             file 1.csv: Date,Bought,Payee,Memo,Amount|2026-02-16,2026-02-13,Optician,Lenses,-91.45|2026-02-17,2026-02-14,Garage,Oil,-64.30
             B: import FOLDER/1.csv --accept
@@ -405,8 +405,8 @@ private Q_SLOTS:
             file 1.csv: Date,Payee,Memo,Amount|2026-02-02,BAKERY 0417,rolls,-3|2026-02-03,Garage,oil,-60
             file 2.csv: Date,Payee,Memo,Amount|2026-02-02,BAKERY 0417,rolls,-3|2026-02-10,Bakery 0533,cake,-7|2026-02-11,Cinema,rolls,-9
             B: tracker add Home --template money
-            B: add 2 --tracker Home --at 2026-01-02 --note Bakery --label Snacks
-            B: add 4 --tracker Home --at 2026-01-09 --note bakery --label Food
+            B: add Home 2 --at 2026-01-02 --note Bakery --label Snacks
+            B: add Home 4 --at 2026-01-09 --note bakery --label Food
             B: import FOLDER/1.csv --accept => added: 2,.*payee had last time: 1\.
             B: import FOLDER/2.csv => added: 2, changed: 0, duplicates: 1,
             B: stats Home => Food 3 14.00 )x");
@@ -415,7 +415,7 @@ private Q_SLOTS:
             file 1.csv: Date,Payee,Amount|2026-02-10,Bakery,-7
             A: tracker add Home --template money
             sync
-            A: add 4 --tracker Home --at 2026-01-09 --note Bakery --label Food
+            A: add Home 4 --at 2026-01-09 --note Bakery --label Food
             AB: import FOLDER/1.csv --tracker Home --accept => added: 1,
             sync
             AB: stats Home --json => "spending": 11,)x");
@@ -428,15 +428,15 @@ private Q_SLOTS:
         row("each check has its own payee", R"x(
             file 1.csv: Date,Text,Amount|2026-02-10,CHECK 1042,-60|2026-02-11,Check,-25|2026-02-12,TIRE CHECK 0533,-7
             B: tracker add Home --template money
-            B: add 900 --tracker Home --at 2026-01-02 --note "CHECK 1041" --label Rent
-            B: add 80 --tracker Home --at 2026-01-03 --note Check --label Gifts
-            B: add 9 --tracker Home --at 2026-01-04 --note "TIRE CHECK 0417" --label Car
+            B: add Home 900 --at 2026-01-02 --note "CHECK 1041" --label Rent
+            B: add Home 80 --at 2026-01-03 --note Check --label Gifts
+            B: add Home 9 --at 2026-01-04 --note "TIRE CHECK 0417" --label Car
             B: import FOLDER/1.csv --accept => added: 3,.*payee had last time: 1\.
             B: stats Home => Car 2 16.00 )x");
         row("a label in the file stays", R"x(
             file 1.csv: Date,Payee,Label,Amount|2026-02-10,Market,Gifts,-7
             B: tracker add Home --template money
-            B: add 4 --tracker Home --at 2026-01-09 --note Market --label Food
+            B: add Home 4 --at 2026-01-09 --note Market --label Food
             B: import FOLDER/1.csv --accept => keep the label of the file
             B: stats Home => Gifts 1 7.00 )x");
     }
@@ -448,8 +448,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("script");
         row("durations with and without seconds", R"x(
             A: tracker add Sleep --template sleep
-            A: add 7:30 --tracker Sleep --at 2026-02-01
-            A: add 6:45:18 --tracker Sleep --at 2026-02-02
+            A: add Sleep 7:30 --at 2026-02-01
+            A: add Sleep 6:45:18 --at 2026-02-02
             A: export FOLDER/sheet.csv --spreadsheet
             B: import FOLDER/sheet.csv --accept => 6:45:18 to 7:30 )x");
         row("a corrected row of a complete export is reported", R"x(
@@ -465,16 +465,16 @@ private Q_SLOTS:
         row("a corrected amount is no second payment", R"x(
             file sheet.csv: Date,Time,Tracker,Amount (USD),Note|2026-02-03,,Home,21.00,Lunch|2026-02-04,,Home,50.00,
             B: tracker add Home --template money
-            B: add 12 --tracker Home --at 2026-02-03 --note Lunch
-            B: add 5 --tracker Home --at 2026-02-04
+            B: add Home 12 --at 2026-02-03 --note Lunch
+            B: add Home 5 --at 2026-02-04
             B: import FOLDER/sheet.csv --accept => resemble an existing entry: 2\.
             B: import FOLDER/sheet.csv --accept --similar update => added: 0, changed: 2,
             B: stats Home --json => "spending": 71,)x");
         row("one name for two currencies", R"x(
             A: tracker add Home --kind amount --field Amount:EUR
             A: tracker add Trip --kind amount --field Amount:USD
-            A: add 5 --tracker Home --at 2026-02-01
-            A: add 7 --tracker Trip --at 2026-02-02
+            A: add Home 5 --at 2026-02-01
+            A: add Trip 7 --at 2026-02-02
             A: export FOLDER/sheet.csv --spreadsheet
             B: import FOLDER/sheet.csv --accept => 'Home' Amount \(amount, EUR\).* 'Trip' Amount \(amount, USD\)
             A: export FOLDER/entries.xlsx => cannot export a file of the type .xlsx)x");

@@ -73,7 +73,8 @@ void TestKill::addWithKills(SystemFixture &fixture, int number)
 {
     for (int attempts = 0; !isListed(fixture, number); ++attempts) {
         QVERIFY2(attempts < 10, "add failed although the process was not killed");
-        const auto add = fixture.client.startCli({QStringLiteral("add"), QString::number(number)});
+        const auto add = fixture.client.startCli(
+            {QStringLiteral("add"), QStringLiteral("General"), QString::number(number)});
         if (attempts < 3)
             killAfter(*add, 60);
         else

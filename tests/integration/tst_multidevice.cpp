@@ -40,10 +40,7 @@ private Q_SLOTS:
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(valuesOn(*m_laptop), (QStringList{QStringLiteral("1"), QStringLiteral("70")}));
 
-        QCOMPARE(
-            m_laptop->runCli({QStringLiteral("edit"), kept, QStringLiteral("--value"), QStringLiteral("71")})
-                .exitCode,
-            0);
+        QCOMPARE(m_laptop->runCli({QStringLiteral("edit"), kept, QStringLiteral("71")}).exitCode, 0);
         QCOMPARE(m_laptop->runCli({QStringLiteral("delete"), deleted}).exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(m_system->sync().exitCode, 0);
@@ -55,7 +52,7 @@ private Q_SLOTS:
         const Installation &desktop = m_system->client;
         const QString id = addOnBothDevices();
         QCOMPARE(desktop.runCli({u"edit"_s, id, u"--label"_s, u"evening"_s}).exitCode, 0);
-        QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--value"_s, u"96"_s}).exitCode, 0);
+        QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"96"_s}).exitCode, 0);
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(syncOn(desktop), 0);
@@ -175,7 +172,8 @@ private:
     /// Adds an entry with the label "fasting", syncs both devices and returns its id.
     QString addOnBothDevices() const
     {
-        const QByteArray id = m_system->client.runCli({u"add"_s, u"95"_s, u"--label"_s, u"fasting"_s}).output;
+        const QByteArray id =
+            m_system->client.runCli({u"add"_s, u"General"_s, u"95"_s, u"--label"_s, u"fasting"_s}).output;
         syncOn(m_system->client);
         syncOn(*m_laptop);
         return QString::fromLatin1(id.trimmed());

@@ -36,7 +36,6 @@ namespace {
 constexpr int timeoutMs = 30'000;
 constexpr std::chrono::seconds afterLeaseExpiry{100};
 
-const QString valueOption = QStringLiteral("--value");
 const QString faultOption = QStringLiteral("--fault");
 
 void sendSignal(const QProcess &process, int signal)
@@ -62,7 +61,7 @@ void TestMultiProcess::cleanup()
 void TestMultiProcess::r25_concurrentProcessesSendOnce()
 {
     const int rounds = testSize(3, 20);
-    const QStringList add = {QStringLiteral("add"), QStringLiteral("1")};
+    const QStringList add = {QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("1")};
     const QStringList sync = {QStringLiteral("sync")};
     for (int round = 0; round < rounds; ++round) {
         std::vector<std::unique_ptr<QProcess>> programs;
@@ -128,7 +127,7 @@ void TestMultiProcess::reclaimsLeaseOfStoppedProcess()
     QCOMPARE(m_system->sync().exitCode, 3); // The leases are still valid.
     for (const QString &id : ids) {
         QCOMPARE(operationAttempts(m_system->operations(id), 0).size(), 1);
-        QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
+        QCOMPARE(run("edit", id, {QStringLiteral("71")}).exitCode, 0);
     }
     m_system->client.setClockOffset(afterLeaseExpiry);
     const ProcessResult syncResult = m_system->sync();
@@ -163,7 +162,7 @@ void TestMultiProcess::stoppedProcessKeepsUnclaimedLease()
     QTRY_VERIFY_WITH_TIMEOUT(m_system->serverEntries().contains(id), timeoutMs);
     sendSignal(*sync, SIGSTOP);
     m_system->client.setClockOffset(afterLeaseExpiry);
-    QCOMPARE(run("edit", id, {valueOption, QStringLiteral("71")}).exitCode, 0);
+    QCOMPARE(run("edit", id, {QStringLiteral("71")}).exitCode, 0);
     sendSignal(*sync, SIGCONT);
     QVERIFY(sync->waitForFinished(timeoutMs));
     QCOMPARE(sync->exitCode(), 0);
@@ -199,7 +198,7 @@ void TestMultiProcess::lastMutationWinsDuringConcurrentSync()
             QCOMPARE(run("delete", id).exitCode, 0);
             expectedValues[id] = 0;
         } else {
-            const ProcessResult editResult = run("edit", id, {valueOption, QString::number(value)});
+            const ProcessResult editResult = run("edit", id, {QString::number(value)});
             QVERIFY2(editResult.exitCode == 0, editResult.description());
             expectedValues[id] = value;
         }

@@ -34,7 +34,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const Installation cli(folder.path());
-        QCOMPARE(cli.runCli({u"add"_s, u"72.4"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"General"_s, u"72.4"_s}).exitCode, 0);
         QFile openFile(ProfilePaths(cli.dataFolder()).databasePath());
         QVERIFY(openFile.open(QIODevice::ReadOnly));
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 1);

@@ -63,7 +63,7 @@ private Q_SLOTS:
             QVERIFY(modifyServer(
                 u"UPDATE records SET fields = json_set(fields, '$.values.value.number', 20), version = 2 "
                 "WHERE record_id = x'%1'"_s.arg(QString(id).remove(u'-'))));
-            QCOMPARE(cli(u"edit %1 --value 3"_s.arg(id)).exitCode, 0);
+            QCOMPARE(cli(u"edit %1 3"_s.arg(id)).exitCode, 0);
         } else if (advice == "verify") {
             QVERIFY(modifyServer(u"DELETE FROM records"_s));
         } else {

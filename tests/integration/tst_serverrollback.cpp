@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(laptop), 0);
         QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
-        QCOMPARE(desktop.runCli({u"edit"_s, id, u"--value"_s, u"250"_s}).exitCode, 0);
+        QCOMPARE(desktop.runCli({u"edit"_s, id, u"250"_s}).exitCode, 0);
         QCOMPARE(syncOn(desktop), 0);
 
         QCOMPARE(system.server.terminate(), 0);
@@ -168,20 +168,19 @@ private Q_SLOTS:
         const Installation laptop(system.path(u"laptop"_s));
         QVERIFY(system.isReady());
         QVERIFY(!desktop.addTracker(u"Old"_s).isEmpty() && !desktop.addTracker(u"New"_s).isEmpty());
-        const QString id =
-            stringField(system.add(u"70"_s, {u"--tracker"_s, u"Old"_s}).json(), "clientEntryId");
+        const QString id = stringField(system.add(u"70"_s, {}, u"Old"_s).json(), "clientEntryId");
         const auto run = [&](const Installation &device, const QString &line) {
             QStringList arguments = line.split(u' ').replaceInStrings(u"ID"_s, id);
             for (const QString &file : {u"export.json"_s, u"device-backup"_s})
                 arguments.replaceInStrings(file, system.path(file));
             return device.runCli(arguments).exitCode == 0;
         };
-        QVERIFY(run(desktop, u"add 1 --tracker New"_s) && run(desktop, u"sync"_s));
+        QVERIFY(run(desktop, u"add New 1"_s) && run(desktop, u"sync"_s));
         QVERIFY(run(desktop, u"export export.json"_s) && run(desktop, u"backup device-backup"_s));
         QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
         QVERIFY(run(desktop, u"edit ID --note first"_s) && run(desktop, u"sync"_s));
         QVERIFY(restoreServer(system, laptop));
-        QVERIFY(run(laptop, u"sync"_s) && run(laptop, u"edit ID --value 99"_s) && run(laptop, u"sync"_s));
+        QVERIFY(run(laptop, u"sync"_s) && run(laptop, u"edit ID 99"_s) && run(laptop, u"sync"_s));
         const SystemFixture::ServerEntry onServer = system.serverEntries().value(id);
         QCOMPARE(onServer.thousandths, 99'000);
         QCOMPARE(syncOn(desktop), needsAttentionExitCode);
@@ -217,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(desktop.runCli({u"tracker"_s, u"add"_s, u"Old"_s}).exitCode, 0);
         QVERIFY(addValues(desktop, 1, 60, {u"--tracker"_s, u"Old"_s}));
         QVERIFY(!desktop.addTracker(u"New"_s).isEmpty());
-        QCOMPARE(system.add(u"100"_s, {u"--tracker"_s, u"New"_s}).exitCode, 0);
+        QCOMPARE(system.add(u"100"_s, {}, u"New"_s).exitCode, 0);
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(laptop), 0);
         QCOMPARE(desktop.runCli({u"tracker"_s, u"merge"_s, u"Old"_s, u"New"_s}).exitCode, 0);
@@ -234,8 +233,7 @@ private Q_SLOTS:
         QCOMPARE(syncOn(desktop), result.exitCode);
         QCOMPARE(syncOn(laptop), 0);
         const auto count = [&laptop](const QString &tracker) {
-            const ProcessResult list =
-                laptop.runCli({u"list"_s, u"--all"_s, u"--tracker"_s, tracker, u"--json"_s});
+            const ProcessResult list = laptop.runCli({u"list"_s, u"--all"_s, tracker, u"--json"_s});
             return static_cast<int>(list.json().value("entries"_L1).toArray().size());
         };
         QTEST(count(u"Old"_s), "oldCount");
@@ -288,9 +286,10 @@ private Q_SLOTS:
         QCOMPARE(system.server.terminate(), 0);
         QVERIFY(overwriteFile(system.path(u"server.sqlite"_s), fileContents(system.path(u"backup"_s))));
         QVERIFY(system.server.start());
-        const QString added = QString::fromLatin1(laptop.runCli({u"add"_s, u"3"_s}).output.trimmed());
+        const QString added =
+            stringField(laptop.runCli({u"add"_s, u"General"_s, u"3"_s, u"--json"_s}).json(), "clientEntryId");
         QCOMPARE(syncOn(laptop), 0);
-        QCOMPARE(laptop.runCli({u"edit"_s, added, u"--value"_s, u"30"_s}).exitCode, 0);
+        QCOMPARE(laptop.runCli({u"edit"_s, added, u"30"_s}).exitCode, 0);
         QCOMPARE(syncOn(laptop), 0);
         QVERIFY(!system.serverEntries().contains(lost));
 

@@ -32,7 +32,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("steps");
         QTest::addColumn<int>("laterEntryCount");
         QTest::newRow("sign-out") << u"sign-out"_s << 0;
-        QTest::newRow("later entry") << u"sign-out; add 2"_s << 1;
+        QTest::newRow("later entry") << u"sign-out; add General 2"_s << 1;
         QTest::newRow("switch") << u"as bob"_s << 0;
         QTest::newRow("removal") << u"sign-out --remove-data"_s << 0;
     }
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTest::newRow("deleted before") << u"delete ID; as ana; adopt; sync; sign-out; as bob"_s;
         QTest::newRow("deleted after") << u"as ana; adopt; delete ID; sync; sign-out; as bob"_s;
         QTest::newRow("removed") << u"as ana; adopt; sign-out --remove-data; as bob"_s;
-        QTest::newRow("second transfer") << u"as ana; adopt; sync; sign-out; add 2; as bob; adopt"_s;
+        QTest::newRow("second transfer") << u"as ana; adopt; sync; sign-out; add General 2; as bob; adopt"_s;
         QTest::newRow("database lost") << u"as ana; adopt; sync; sign-out; lose database; as bob"_s;
     }
 
@@ -113,17 +113,16 @@ private Q_SLOTS:
         QTest::addColumn<int>("syncStatus");
         QTest::newRow("none") << u"sync"_s << "secret note"_ba << 0;
         QTest::newRow("another field") << u"edit ID --note later; sync"_s << "later"_ba << 0;
-        QTest::newRow("same field") << u"edit ID --value 99; sync"_s << "secret note"_ba << 4;
+        QTest::newRow("same field") << u"edit ID 99; sync"_s << "secret note"_ba << 4;
     }
 
     void lostEditMergesWithChangeFromOtherDevice()
     {
         QFETCH(const QString, otherChange);
         QFETCH(const QByteArray, expected);
-        run(u"as ana; adopt; sync; edit ID --value 7654; snapshot; lose database; as ana; sync; "_s +
-            otherChange);
+        run(u"as ana; adopt; sync; edit ID 7654; snapshot; lose database; as ana; sync; "_s + otherChange);
         for (const int count : {1, 0})
-            QCOMPARE(cli({u"snapshots"_s, u"--restore-lost"_s, u"--json"_s}).json().value("added"_L1), count);
+            QCOMPARE(cli({u"snapshot"_s, u"restore-lost"_s, u"--json"_s}).json().value("added"_L1), count);
         QTEST(cli({u"sync"_s}).exitCode, "syncStatus");
         QVERIFY(exported().contains(expected) && exported().contains("7654"));
     }
@@ -133,7 +132,7 @@ private Q_SLOTS:
         const QString earlier = m_fixture->path(u"earlier"_s);
         const QString later = m_fixture->path(u"later"_s);
         QCOMPARE(cli({u"backup"_s, earlier}).exitCode, 0);
-        run(u"as ana; adopt; sign-out --remove-data; add 2"_s);
+        run(u"as ana; adopt; sign-out --remove-data; add General 2"_s);
         QCOMPARE(cli({u"backup"_s, later}).exitCode, 0);
         QCOMPARE(cli({u"restore"_s, later}).exitCode, 0);
         QCOMPARE(cli({u"restore"_s, earlier}).exitCode, 2);
@@ -147,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(overwriteFile(csv, "Date,Mass\n2026-01-13,70\n2026-01-14,71\n"));
         QCOMPARE(cli({u"import"_s, csv, u"--accept"_s, u"--map"_s, u"Mass=secretTracker"_s}).exitCode, 0);
         takeSnapshot();
-        run(u"delete ID; as ana; adopt; sync; sign-out; add 2 --note unrelated; as ana"_s);
+        run(u"delete ID; as ana; adopt; sync; sign-out; add General 2 --note unrelated; as ana"_s);
         QVERIFY(!filesWith("secret").isEmpty());
         // The mark of a reminder identifies its tracker.
         QVERIFY(overwriteFile(m_fixture->client.dataFolder() + "/settings.ini"_L1,
@@ -192,7 +191,7 @@ private:
     QString takeSnapshot() const
     {
         QDir(database() + ".snapshots"_L1).removeRecursively();
-        return stringField(cli({u"snapshots"_s, u"--update"_s, u"--json"_s}).json().value("snapshots"_L1)[0],
+        return stringField(cli({u"snapshot"_s, u"update"_s, u"--json"_s}).json().value("snapshots"_L1)[0],
                            "path");
     }
 

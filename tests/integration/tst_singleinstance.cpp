@@ -74,7 +74,7 @@ private Q_SLOTS:
         verifySingleInstance();
         QVERIFY(!QDir(path).exists(dataFolder().socketName()));
         const QByteArray errors =
-            m_app->readAllStandardError() + m_client->runCli({u"add"_s, u"1"_s}).errorOutput;
+            m_app->readAllStandardError() + m_client->runCli({u"add"_s, u"General"_s, u"1"_s}).errorOutput;
         QVERIFY2(!errors.contains("XDG_RUNTIME_DIR"), errors);
     }
 

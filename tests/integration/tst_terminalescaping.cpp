@@ -35,7 +35,7 @@ private Q_SLOTS:
         client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
         client.addTracker(text);
         const QJsonObject entry =
-            client.runCli({u"add"_s, u"1"_s, u"--tracker"_s, text, u"--note"_s, text, u"--json"_s}).json();
+            client.runCli({u"add"_s, text, u"1"_s, u"--note"_s, text, u"--json"_s}).json();
         QCOMPARE(entry["note"_L1].toString(), text);
         QCOMPARE(client.runCli({u"list"_s}).output.count(expected.toUtf8()), 2);
         QCOMPARE(
@@ -50,7 +50,7 @@ private Q_SLOTS:
         Installation client(folder.path());
         client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
         const QString note = u"a"_s + QChar(0x9B) + QChar(0x202E);
-        QCOMPARE(client.runCli({u"add"_s, u"1"_s, u"--note"_s, note}).exitCode, 0);
+        QCOMPARE(client.runCli({u"add"_s, u"General"_s, u"1"_s, u"--note"_s, note}).exitCode, 0);
         const QByteArray output = client.runCli({u"list"_s, u"--json"_s}).output;
         QVERIFY2(output.contains("a\\u009b\\u202e"), output);
     }

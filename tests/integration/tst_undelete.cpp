@@ -16,7 +16,7 @@ private Q_SLOTS:
         QVERIFY(client.isReady());
         const QString id = client.addEntry(u"1"_s);
         QCOMPARE(client.sync().exitCode, 0);
-        QCOMPARE(client.client.runCli({u"edit"_s, id, u"--value"_s, u"2"_s}).exitCode, 0);
+        QCOMPARE(client.client.runCli({u"edit"_s, id, u"2"_s}).exitCode, 0);
         QCOMPARE(client.client.runCli({u"delete"_s, id}).exitCode, 0);
 
         const QByteArray unsynced = client.client.runCli({u"list"_s, u"--show"_s, u"unsynced"_s}).output;
@@ -61,7 +61,7 @@ private Q_SLOTS:
             const ProcessResult result = run(step.startsWith(u'a') ? a : b, step.mid(2));
             QVERIFY2(result.exitCode == 0, result.description());
         }
-        const QStringList deleted = listedIds(a, u"deleted"_s);
+        const QStringList deleted = listedIds(a, u"list --deleted"_s);
 
         QCOMPARE(a.runCli({u"undelete"_s, id}).exitCode, 0);
         QCOMPARE(a.runCli({u"undelete"_s, id}).exitCode, 1);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         for (const Installation *device : {&a, &b}) {
             QCOMPARE(run(*device, u"sync"_s).exitCode, 0);
             QCOMPARE(listedIds(*device, u"list"_s), QStringList{id});
-            QCOMPARE(listedIds(*device, u"deleted"_s), QStringList());
+            QCOMPARE(listedIds(*device, u"list --deleted"_s), QStringList());
             QVERIFY(run(*device, u"tracker list"_s).output.contains("stone"));
             QCOMPARE(run(*device, u"verify"_s).exitCode, 0);
         }
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(system.sync().exitCode, 4);
         QCOMPARE(run(a, u"resolve --keep both "_s + id).exitCode, 0);
         QCOMPARE(listedIds(a, u"list"_s), QStringList{id});
-        QCOMPARE(listedIds(a, u"deleted"_s), QStringList());
+        QCOMPARE(listedIds(a, u"list --deleted"_s), QStringList());
     }
 
     void restoresWithoutAccountAfter29Days()
@@ -100,9 +100,9 @@ private Q_SLOTS:
         const QString id = addWeight(device);
         QCOMPARE(device.runCli({u"delete"_s, id}).exitCode, 0);
         device.setClockOffset(std::chrono::days(29));
-        QCOMPARE(run(device, u"add 1"_s).exitCode, 0); // Purges expired data.
+        QCOMPARE(run(device, u"add General 1"_s).exitCode, 0); // Purges expired data.
         QCOMPARE(device.runCli({u"undelete"_s, id}).exitCode, 0);
-        QCOMPARE(listedIds(device, u"list --tracker Weight"_s), QStringList{id});
+        QCOMPARE(listedIds(device, u"list Weight"_s), QStringList{id});
     }
 
     void hidesEntriesOfOtherAccounts()
@@ -112,10 +112,10 @@ private Q_SLOTS:
         const QString id = system.addEntry(u"1"_s);
         QCOMPARE(system.client.runCli({u"delete"_s, id}).exitCode, 0);
         QCOMPARE(run(system.client, u"sign-out"_s).exitCode, 0);
-        QCOMPARE(listedIds(system.client, u"deleted"_s), QStringList());
+        QCOMPARE(listedIds(system.client, u"list --deleted"_s), QStringList());
         QCOMPARE(system.client.runCli({u"undelete"_s, id}).exitCode, 1);
         QVERIFY(system.signInOn(system.client));
-        QCOMPARE(listedIds(system.client, u"deleted"_s), QStringList{id});
+        QCOMPARE(listedIds(system.client, u"list --deleted"_s), QStringList{id});
     }
 
 private:
@@ -128,8 +128,8 @@ private:
     static QString addWeight(const Installation &device)
     {
         run(device, u"tracker add Weight --field Value:stone"_s);
-        const QString id = QString::fromUtf8(run(device, u"add 11 --tracker Weight"_s).output.trimmed());
-        run(device, u"edit %1 --value 12"_s.arg(id));
+        const QString id = run(device, u"add Weight 11"_s).confirmedId();
+        run(device, u"edit %1 12"_s.arg(id));
         return id;
     }
 

@@ -85,7 +85,7 @@ private Q_SLOTS:
                 QThread::msleep(60); // Ensures a call directly after the first page.
             } else if (!std::exchange(hasSynced, true)) {
                 m_system->addEntry(u"3"_s);
-                m_system->client.runCli({u"edit"_s, edited, u"--value"_s, u"10"_s});
+                m_system->client.runCli({u"edit"_s, edited, u"10"_s});
                 m_system->client.runCli({u"delete"_s, deleted});
                 m_system->sync();
             }

@@ -21,6 +21,11 @@ struct ProcessResult
     QByteArray errorOutput;
 
     QJsonObject json() const { return QJsonDocument::fromJson(output).object(); }
+    /// Returns the short id in the sentence with which `add` confirms an entry.
+    QString confirmedId() const
+    {
+        return QString::fromUtf8(output).section(QStringLiteral("(id "), -1).section(u')', 0, 0);
+    }
     /// Returns the exit code and all output, for use in assertion messages.
     QByteArray description() const
     {

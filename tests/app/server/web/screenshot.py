@@ -25,7 +25,7 @@ with contextlib.ExitStack() as stack:
         computer('tracker', 'add', name, '--template', template)
     computer('tracker', 'edit', 'Expenses', '--field', 'Amount:EUR:2', '--field', 'Income:EUR:2')
     for tracker, value, days, clock, label in ENTRIES:
-        computer('add', value, '--tracker', tracker, '--at', day_at(days, clock).isoformat(), '--label', label)
+        computer('add', tracker, value, '--at', day_at(days, clock).isoformat(), '--label', label)
     phone = stack.enter_context(contextlib.closing(ChromiumPhone(folder)))
     phone.server = server
     phone.devtools('Emulation.setDeviceMetricsOverride', width=WIDTH, height=HEIGHT, deviceScaleFactor=2, mobile=True)

@@ -11,7 +11,7 @@ class OverviewTest(PhoneTestCase):
     pairing_options = ['--read']
 
     def add_on_computer(self, tracker, value, time, *options):
-        self.computer('add', str(value), '--tracker', tracker, '--at', time.isoformat(timespec='seconds'), *options)
+        self.computer('add', tracker, str(value), '--at', time.isoformat(timespec='seconds'), *options)
 
     def tap_add(self, tracker):
         self.phone.tap_separately(f'{card(tracker)}//button[contains(@class, "add")]')
@@ -30,7 +30,7 @@ class OverviewTest(PhoneTestCase):
     def test_answers_whether_pill_was_taken_today(self):
         self.add_trackers(Pill='--template medication')
         self.add_on_computer('Pill', 1, day_at(-1, '08:00'))
-        self.computer('add', '0', '--tracker', 'Pill', '--at', str(now().date()))
+        self.computer('add', 'Pill', '0', '--at', str(now().date()))
         self.sync_both()
         self.phone.expect_text(card('Pill'), 'Today: 1')
         self.phone.expect_headline('Pill', 'Not taken today')
@@ -41,14 +41,14 @@ class OverviewTest(PhoneTestCase):
         self.computer('delete', self.computer.entries()[1]['clientEntryId'])
         self.sync_both()
         self.phone.expect_headline('Pill', 'Not taken today')
-        self.computer('add', '--tracker', 'Pill')
+        self.computer('add', 'Pill')
         self.sync_both()
         self.phone.expect_headline('Pill', '1 dose today')
 
     def test_counts_doses_and_sums_parts_of_day(self):
         self.add_trackers(Pill='--template medication', Sleep='--template sleep')
         for tracker, value in [('Pill', 1), ('Pill', 2), ('Sleep', '7:00'), ('Sleep', '0:30')]:
-            self.computer('add', str(value), '--tracker', tracker, '--confirm')
+            self.computer('add', tracker, str(value), '--confirm')
         self.sync_both()
         self.phone.expect_headline('Pill', '2 doses today')
         self.phone.expect_headline('Sleep', '7 h 30 min today')
@@ -57,7 +57,7 @@ class OverviewTest(PhoneTestCase):
         self.add_trackers(Pill='--template medication', Power='--template electricity')
         self.add_on_computer('Pill', 1, day_at(-2, '08:00'))
         self.add_on_computer('Power', 305, day_at(-2, '08:00'))
-        self.computer('add', '--tracker', 'Power', '--note', 'inspected', '--at', day_at(-1, '08:00').isoformat())
+        self.computer('add', 'Power', '--note', 'inspected', '--at', day_at(-1, '08:00').isoformat())
         self.sync_both()
         self.phone.expect_text(card('Power'), '305')
         self.phone.type('Pill', '\t\tran out')
@@ -74,7 +74,7 @@ class OverviewTest(PhoneTestCase):
 
     def test_merge_into_other_tracker_claims_no_missed_pill(self):
         self.add_trackers(Pill='--template medication', Secret='--template medication')
-        self.computer('add', '--tracker', 'Secret')
+        self.computer('add', 'Secret')
         self.phone.pair(self.computer.link('--read', '--tracker', 'Pill'))
         self.computer('tracker', 'merge', 'Pill', 'Secret')
         self.sync_both()
@@ -96,7 +96,7 @@ class OverviewTest(PhoneTestCase):
 
     def test_day_starts_at_hour_of_account(self):
         self.add_trackers(Pill='--template medication', Water='--template count')
-        self.computer('settings', '--day-start', '4')
+        self.computer('settings', 'edit', '--day-start', '4')
         self.add_on_computer('Pill', 1, day_at(0, '03:59'))
         self.add_on_computer('Water', 2, day_at(0, '04:00'))
         self.computer('sync')
@@ -164,7 +164,7 @@ class OverviewTest(PhoneTestCase):
         self.intercept_writes(lambda request: request.forward() and (502, {}, b''))
         self.tap_add('Water')
         wait_for(self.computer.values, [1])
-        self.computer('add', '10', '--tracker', 'Water')
+        self.computer('add', 'Water', '10')
         self.sync_both()
         self.phone.expect_headline('Water', '11 today')
         self.phone.expect_badges('pending')
@@ -173,7 +173,7 @@ class OverviewTest(PhoneTestCase):
         self.add_on_computer('Weight', 70, day_at(-2, '07:00'))
         self.phone.record(71)
         wait_for(self.computer.values, [70, 71])
-        self.computer('edit', self.computer.id_of(71), '--value', '72')
+        self.computer('edit', self.computer.id_of(71), '72')
         self.sync_both()
         self.phone.expect_headline('Weight', '72.0 kg')
         self.computer('delete', self.computer.id_of(72))

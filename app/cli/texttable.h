@@ -10,7 +10,7 @@ namespace daybook {
 qsizetype displayWidth(const QString &text);
 
 /// Lays out rows of text under a header, for a terminal.
-class Table
+class TextTable
 {
 public:
     enum class Layout {
@@ -28,7 +28,7 @@ public:
 
     static constexpr qsizetype unlimitedWidth = std::numeric_limits<qsizetype>::max();
 
-    explicit Table(QList<Column> columns) : m_columns(std::move(columns)) {}
+    explicit TextTable(QList<Column> columns) : m_columns(std::move(columns)) {}
 
     /// Appends a row, which has one cell for each column. Line breaks in the \p cells become spaces.
     void addRow(QStringList cells);

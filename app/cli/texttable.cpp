@@ -1,4 +1,4 @@
-#include "app/cli/table.h"
+#include "app/cli/texttable.h"
 
 #include "sync/internal/text.h"
 
@@ -92,9 +92,9 @@ qsizetype lineWidth(const QList<qsizetype> &widths)
 
 } // namespace
 
-qsizetype displayWidth(const QString &text) { return fittingStart(text, Table::unlimitedWidth).second; }
+qsizetype displayWidth(const QString &text) { return fittingStart(text, TextTable::unlimitedWidth).second; }
 
-void Table::addRow(QStringList cells)
+void TextTable::addRow(QStringList cells)
 {
     Q_ASSERT(cells.size() == m_columns.size());
     for (QString &cell : cells)
@@ -102,9 +102,9 @@ void Table::addRow(QStringList cells)
     m_rows += cells;
 }
 
-bool Table::fits(qsizetype width) const { return lineWidth(columnWidths(width)) <= width; }
+bool TextTable::fits(qsizetype width) const { return lineWidth(columnWidths(width)) <= width; }
 
-QList<qsizetype> Table::columnWidths(qsizetype width) const
+QList<qsizetype> TextTable::columnWidths(qsizetype width) const
 {
     QList<qsizetype> widths;
     QList<qsizetype> minimums;
@@ -134,7 +134,7 @@ QList<qsizetype> Table::columnWidths(qsizetype width) const
     return widths;
 }
 
-QString Table::formatRow(const QStringList &cells, const QList<qsizetype> &widths) const
+QString TextTable::formatRow(const QStringList &cells, const QList<qsizetype> &widths) const
 {
     QStringList lines;
     qsizetype start = 0;
@@ -155,7 +155,7 @@ QString Table::formatRow(const QStringList &cells, const QList<qsizetype> &width
     return lines.join(u'\n') + u'\n';
 }
 
-QString Table::toString(qsizetype width) const
+QString TextTable::toString(qsizetype width) const
 {
     if (m_rows.isEmpty())
         return {};
