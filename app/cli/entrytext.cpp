@@ -23,10 +23,12 @@ QString quantityText(const TrackerField &field, const std::optional<Quantity> &v
     return value ? formatQuantity(field, *value, QLocale::c()) : QString();
 }
 
-/// Returns the note of \p entry, after the readings of a replaced meter.
-QString noteCell(const EntryFields &entry)
+/// Returns the note of \p entry, after the \p label and the readings of a replaced meter.
+QString noteCell(const EntryFields &entry, const QString &label)
 {
     QStringList parts;
+    if (!label.isEmpty())
+        parts += u"[%1]"_s.arg(label);
     for (const Quantity &reading : entry.replacedReadings)
         parts += u"(old meter: %1)"_s.arg(reading.toString());
     if (!entry.note.isEmpty())
@@ -51,8 +53,11 @@ TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &tracker
                           remark, isOneTracker ? QString() : tracker.title()};
         for (const TrackerField &field : fields)
             cells += quantityText(field, entry.value(field.key));
-        cells << (fields.isEmpty() ? describeValues(tracker, entry) : QString()) << entry.label
-              << noteCell(entry);
+        cells << (fields.isEmpty() ? describeValues(tracker, entry) : QString());
+        if (isOneTracker)
+            cells << entry.label << noteCell(entry, {});
+        else // The name of the tracker leaves no room for both columns.
+            cells << QString() << noteCell(entry, entry.label);
         table.addRow(cells);
     }
     return table;
@@ -152,9 +157,8 @@ QString recordDetailsText(const Record &record, const TrackerList &trackers)
 {
     QString text;
     const auto addLine = [&text](const QString &name, const QString &value) {
-        // The indentation keeps the lines of a note from looking like other items.
         if (!value.isEmpty())
-            text += toSingleLine(name) + ": "_L1 + QString(value).replace(u'\n', "\n    "_L1) + u'\n';
+            text += toSingleLine(u"%1: %2"_s.arg(name, value)) + u'\n';
     };
     addLine(u"Id"_s, record.id.toString() + (record.deleted ? " [deleted]"_L1 : ""_L1));
     if (record.collection.name == entryCollection().name) {

@@ -61,6 +61,8 @@ Result<Quantity> parseValueArgument(const TrackerField &field, const QString &te
     }
     if (field.isDuration())
         return expectedError(u"a duration such as 7:30 or 7.25h"_s, text);
+    if (text.contains(u' '))
+        return expectedError(u"one number without spaces"_s, text);
     // Decimal's own message writes the limit with commas.
     return Error{
         ErrorKind::InvalidArgument,

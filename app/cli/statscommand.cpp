@@ -200,14 +200,19 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
     if (hasCost)
         rows.first().append(u"cost"_s);
     const CalculatedField *calculated = tracker.calculatedField(field.key);
-    constexpr int storedDecimals = 3; // A Decimal counts thousandths.
-    const int decimals = calculated ? calculated->decimals : storedDecimals;
+    const auto format = [&](const StatsColumn &column, const Rational &value) {
+        if (calculated)
+            return formatNumber(field, value, calculated->decimals, QLocale::c());
+        const bool isEstimate = column.member == &FieldStatistics::mean || tracker.kind == TrackerKind::Meter;
+        return isEstimate ? formatRounded(field, value, QLocale::c())
+                          : formatExact(field, value, QLocale::c());
+    };
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
         QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
                         QString::number(bucket.fields[index].count)};
         for (const StatsColumn &column : columns) {
             const std::optional<Rational> &value = bucket.fields[index].*column.member;
-            row.append(value ? formatNumber(field, *value, decimals, QLocale::c()) : u"-"_s);
+            row.append(value ? format(column, *value) : u"-"_s);
         }
         if (hasCost)
             row.append(bucket.cost ? bucket.cost->total.toString(2, 2) : u"-"_s);

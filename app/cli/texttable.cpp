@@ -121,10 +121,15 @@ QList<qsizetype> TextTable::columnWidths(qsizetype width) const
         minimums += column.layout == Layout::Elided ? std::max(minElidedWidth, displayWidth(column.title))
                                                     : maxDisplayWidth(parts);
     }
+    // Wrapping is harder to read than an elided name, so it begins later.
+    const auto weightedWidth = [&](qsizetype index) {
+        return widths[index] * (m_columns[index].layout == Layout::Elided ? 3 : 2);
+    };
     for (qsizetype excess = lineWidth(widths); excess > width; --excess) {
         qsizetype widest = -1;
         for (qsizetype index = 0; index < widths.size(); ++index) {
-            if (widths[index] > minimums[index] && widths[index] >= widths.value(widest))
+            if (widths[index] > minimums[index] &&
+                (widest < 0 || weightedWidth(index) >= weightedWidth(widest)))
                 widest = index;
         }
         if (widest < 0)

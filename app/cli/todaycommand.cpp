@@ -40,7 +40,7 @@ QString summaryTable(const TrackerOverview &overview)
 {
     using enum TextTable::Layout;
     TextTable table(
-        {{u"TRACKER"_s, Elided}, {u"FIGURE"_s, Wrapped}, {u"WHEN"_s, Wrapped}, {u"STATUS"_s, Wrapped}});
+        {{u"TRACKER"_s, Wrapped}, {u"FIGURE"_s, Wrapped}, {u"WHEN"_s, Wrapped}, {u"STATUS"_s, Wrapped}});
     for (const Tracker &tracker : overview.trackers.ordered()) {
         if (tracker.isArchived())
             continue;

@@ -44,8 +44,8 @@ std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryF
     return {};
 }
 
-/// Finds the value for which findUnlikelyEntries() would mark \p draft after the entries \p earlier. That
-/// function ignores unconfirmed typing errors, which would otherwise make a similar error look usual.
+/// Finds the value for which findUnlikelyEntries() would mark both \p draft and the nearest of the entries
+/// \p earlier. An unconfirmed typing error would otherwise make its repetition look usual.
 std::optional<UnusualValue> findRepeatedTypingError(const Tracker &tracker, const EntryFields &draft,
                                                     const QList<Entry> &earlier)
 {
@@ -54,7 +54,8 @@ std::optional<UnusualValue> findRepeatedTypingError(const Tracker &tracker, cons
     QList<Entry> entries(earlier.crbegin(), earlier.crend());
     entries.append(Entry{{}, draft});
     const QList<UnlikelyEntry> unlikely = findUnlikelyEntries(tracker, entries);
-    if (unlikely.isEmpty() || unlikely.last().entry != entries.last() ||
+    if (unlikely.size() < 2 || unlikely.last().entry != entries.last() ||
+        unlikely[unlikely.size() - 2].entry != earlier.first() ||
         unlikely.last().value.reason == UnusualValue::Reason::SamePayment)
         return {};
     return unlikely.last().value;

@@ -1292,6 +1292,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Daybook 2.0 or earlier has exported this file, and its format cannot be read. Convert the database or a backup of that version instead.</source>
         <translation>Daybook 2.0 이하에서 내보낸 파일이므로 형식을 읽을 수 없습니다. 대신 해당 버전의 데이터베이스나 백업을 변환하세요.</translation>
     </message>
+    <message>
+        <source>Rows that differ from their stored entries and are not applied: %L1. Lines: %2. To use the values of the file, edit these entries in Daybook, or delete them and import the file again.</source>
+        <translation>저장된 기록과 달라 적용하지 않는 행: %L1개. 줄: %2. 파일의 값을 사용하려면 Daybook에서 해당 기록을 편집하거나, 삭제한 뒤 파일을 다시 가져오세요.</translation>
+    </message>
 </context>
 <context>
     <name>Exporter</name>
@@ -4425,6 +4429,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>“%1” is the product of the columns “%2” and “%3”.</source>
         <translation>“%1”은(는) “%2” 열과 “%3” 열의 곱입니다.</translation>
     </message>
+    <message>
+        <source>Import as Journal</source>
+        <translation>일기로 가져오기</translation>
+    </message>
+    <message>
+        <source>The column “%1” is the start of “%2”, and each entry gets the time of its end.</source>
+        <translation>“%1” 열은 “%2”의 시작 시각이며, 각 기록에는 끝난 시각이 저장됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>TimeText</name>
@@ -7309,6 +7321,30 @@ Write above and press Ctrl+Enter.</source>
         <source>The other payments to “%1” were labeled as “%2”.</source>
         <translation>거래처가 “%1”인 다른 결제에 “%2” 라벨을 지정했습니다.</translation>
     </message>
+    <message>
+        <source>The tracker “%1” is no longer merged into “%2”.</source>
+        <translation>“%1” 트래커와 “%2” 트래커의 병합을 취소했습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” was merged into “%2”.</source>
+        <translation>“%1” 트래커를 “%2” 트래커에 병합했습니다.</translation>
+    </message>
+    <message>
+        <source>The day is skipped again.</source>
+        <translation>이 날을 다시 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>The day is no longer skipped.</source>
+        <translation>이 날을 더 이상 건너뛰지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The skipped entries are due again.</source>
+        <translation>건너뛴 기록이 다시 예정되었습니다.</translation>
+    </message>
+    <message>
+        <source>The due entries were skipped again.</source>
+        <translation>예정된 기록을 다시 건너뛰었습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -8455,6 +8491,10 @@ Write above and press Ctrl+Enter.</source>
         <source>Notices (%L1)</source>
         <translation>참고 사항(%L1)</translation>
     </message>
+    <message>
+        <source>Differs from the stored entry, not applied</source>
+        <translation>저장된 기록과 달라 적용하지 않음</translation>
+    </message>
 </context>
 <context>
     <name>daybook::InlineMessage</name>
@@ -9244,6 +9284,18 @@ Last error: %2 %3</source>
     <message>
         <source>The account&apos;s data was removed from this device. Exports and backups, including automatic backups, were not changed.</source>
         <translation>이 기기에서 계정 데이터를 제거했습니다. 내보낸 파일과 백업(자동 백업 포함)은 변경되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The removal includes the draft of a journal entry.</source>
+        <translation>작성 중인 일기 초안도 함께 제거됩니다.</translation>
+    </message>
+    <message>
+        <source>The server has all saved entries, but drafts are not synced.</source>
+        <translation>저장된 기록은 모두 서버에 있지만 초안은 동기화되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>To keep the draft, cancel, open the journal and save the entry.</source>
+        <translation>초안을 보관하려면 취소한 다음 일기를 열어 기록을 저장하세요.</translation>
     </message>
 </context>
 <context>

@@ -458,7 +458,7 @@ void TestAccountLifecycle::adoptsLocalEntries()
 
 void TestAccountLifecycle::doesNotCountTrackersAsEntries()
 {
-    const QStringList addTracker{QStringLiteral("add"), QStringLiteral("General"), QStringLiteral("Weight")};
+    const QStringList addTracker{QStringLiteral("add"), QStringLiteral("Weight")};
     const auto status = [this] { return run("status", {QStringLiteral("--json")}).json(); };
     QVERIFY(succeeded(run("tracker", addTracker)));
     QVERIFY(succeeded(run("sign-out")));
@@ -606,7 +606,7 @@ void TestAccountLifecycle::resolvesConflicts()
     copyFolder(m_system->client.dataFolder(), copy.dataFolder());
     QVERIFY(succeeded(signIn(copy, m_system->server, ana, anaPassword)));
     for (const QString &id : ids) {
-        const QStringList edit = {QStringLiteral("edit"), id, QStringLiteral("--value")};
+        const QStringList edit = {QStringLiteral("edit"), id};
         QVERIFY(succeeded(copy.runCli(edit + QStringList(QStringLiteral("71")))));
         QVERIFY(succeeded(m_system->client.runCli(edit + QStringList(QStringLiteral("72")))));
     }

@@ -60,6 +60,7 @@ void TestCli::rejectsInvalidInput_data()
     row("period and limit", words("list --period 2026 --from today"), 2, "--period");
     row("value before the tracker", words("add 72.4"), 1, "add Weight 72.4");
     row("tracker as an option", words("add 72.4 --tracker Weight"), 2, "add Weight 72.4");
+    row("empty value with a note", words("add General --note x") << QString(), 2, "must be a number");
     row("tracker missing", words("add"), 2, "TRACKER");
     row("empty tracker", {QStringLiteral("add"), QString(), QStringLiteral("1")}, 2, "empty");
     row("text after the value", words("add General 5 apples"), 2, "--note");
@@ -67,9 +68,9 @@ void TestCli::rejectsInvalidInput_data()
     row("unknown option", words("list --frobnicate"), 2, "frobnicate");
     row("option of another command", words("add General 1 --limit 3"), 2, "--limit");
     row("value missing", words("add General"), 2, "VALUE");
-    row("empty value", {QStringLiteral("add"), QStringLiteral("General"), QString()}, 2, "must be a number");
+    row("empty value", {QStringLiteral("add"), QStringLiteral("General"), QString()}, 2, "needs a VALUE");
     row("negative value with an option of another command", words("add General -5 --limit 3"), 2, "--limit");
-    row("two values", words("add General 1 2"), 2, "takes at most 1");
+    row("two values", words("add General 1 2"), 2, "one number without spaces");
     row("four decimals", words("add General 1.2345"), 2, "3 decimal places");
     row("not a number", words("add General twelve"), 2, "a number, not 'twelve'");
     row("too large", words("add General 1000000000000"), 2, "up to 999999999999.999");

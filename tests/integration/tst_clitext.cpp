@@ -1,6 +1,8 @@
 #include "tests/integration/systemfixture.h"
+#include "tests/support/files.h"
 #include "tests/support/testing.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 namespace daybook::tst_clitext {
@@ -52,9 +54,9 @@ private Q_SLOTS:
         row("all trackers",
             "tracker add 체중 --field Weight:kg:1; add 체중 72.4 --at today --label 아침; add General 5 --at "
             "mon --label x; list",
-            "ID       DATE        TRACKER  VALUE    LABEL\n"
-            "#######  2026-03-04  체중     72.4 kg  아침\n"
-            "#######  2026-03-02  General  5        x\n");
+            "ID       DATE        TRACKER  VALUE    NOTE\n"
+            "#######  2026-03-04  체중     72.4 kg  [아침]\n"
+            "#######  2026-03-02  General  5        [x]\n");
         row("long note",
             "add General 5 --at today --note 123456789-123456789-123456789-123456789-123456789-123456789; "
             "list General",
@@ -70,10 +72,9 @@ private Q_SLOTS:
     void printsExpectedText()
     {
         QFETCH(QString, commands);
-        static const QRegularExpression shortId(u"(?<![-0-9a-f])[0-9a-f]{7}(?![-0-9a-f])"_s);
         const ProcessResult result = runAll(commands);
         QVERIFY2(result.exitCode == 0, result.description());
-        QTEST(QString::fromUtf8(result.output).replace(shortId, u"#######"_s), "expected");
+        QTEST(QString::fromUtf8(result.output).replace(shortIdPattern(), u"#######"_s), "expected");
     }
 
     void tablesOfSampleDataFitTerminal()
@@ -224,7 +225,77 @@ private Q_SLOTS:
         QCOMPARE(runAll(u"recurring list"_s).output, rules);
     }
 
+    void printsSamplesOfDocument_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("README") << QFINDTESTDATA("../../README.md");
+        QTest::newRow("guide") << QFINDTESTDATA("../../resources/docs/command-line.md");
+    }
+
+    /// Runs the commands of all `console` blocks in one data folder. The ids of the document stand for the
+    /// ids that the commands print at the same places.
+    void printsSamplesOfDocument()
+    {
+        QFETCH(QString, path);
+        m_client->setEnvironment(u"LC_ALL"_s,
+                                 u"de_DE.UTF-8"_s); // The templates then use kilograms and euros.
+        const QStringList samples = codeBlocks(path, u"console"_s).split(u"$ daybook-cli "_s).mid(1);
+        QVERIFY(!samples.isEmpty());
+        QHash<QString, QString> actualIds;
+        for (QString sample : samples) {
+            for (const auto &[documented, actual] : actualIds.asKeyValueRange())
+                sample.replace(documented, actual);
+            const ProcessResult result =
+                m_client->runCli(QProcess::splitCommand(sample.section(u'\n', 0, 0)));
+            QVERIFY2(result.exitCode == 0, sample.toUtf8() + result.description());
+            QString expected = sample.section(u'\n', 1);
+            const QString output = QString::fromUtf8(result.output);
+            for (const QRegularExpressionMatch &id : shortIdPattern().globalMatch(sample.section(u'\n', 1))) {
+                if (actualIds.key(id.captured()).isEmpty()) {
+                    actualIds[id.captured()] = output.mid(id.capturedStart(), id.capturedLength());
+                    expected.replace(id.captured(), actualIds[id.captured()]);
+                }
+            }
+            if (!expected.isEmpty()) // A sample can omit its output.
+                QCOMPARE(output, expected);
+        }
+    }
+
+    /// The commands in `sh` blocks need files or a server, so only their names and options are checked.
+    void documentsUseExistingCommandsAndOptions()
+    {
+        static const QRegularExpression commandPattern(uR"((?m)(?:^|\$\()daybook-cli ([^|#<>)\n]*))"_s);
+        int count = 0;
+        for (const QFileInfo &document :
+             QDir(QFINDTESTDATA("../../resources/docs")).entryInfoList({u"*.md"_s})) {
+            for (const QRegularExpressionMatch &match :
+                 commandPattern.globalMatch(codeBlocks(document.filePath(), u"sh"_s))) {
+                // The tutorial on fields adds this option.
+                const QString command = match.captured(1).remove(u"--place"_s);
+                const ProcessResult result = m_client->runCli(QProcess::splitCommand(u"help "_s + command));
+                QVERIFY2(result.exitCode == 0, command.toUtf8() + result.description());
+                ++count;
+            }
+        }
+        QVERIFY(count > 0);
+    }
+
 private:
+    static QRegularExpression shortIdPattern()
+    {
+        return QRegularExpression(u"(?<![-0-9a-f])[0-9a-f]{7}(?![-0-9a-f])"_s);
+    }
+
+    /// Returns the concatenated code blocks in \p language of the Markdown file \p path.
+    static QString codeBlocks(const QString &path, const QString &language)
+    {
+        QString code;
+        for (const QString &part :
+             QString::fromUtf8(fileContents(path)).split(u"```%1\n"_s.arg(language)).mid(1))
+            code += part.section(u"```"_s, 0, 0);
+        return code;
+    }
+
     void setClock(const QString &now)
     {
         // The extra seconds keep the minute, although the offset is rounded.

@@ -55,7 +55,8 @@ private Q_SLOTS:
         const Installation laptop(m_system->path(u"laptop"_s));
         QVERIFY(m_system->signInOn(laptop));
         for (const QStringList &command :
-             {QStringList{u"sync"_s}, remoteCommand << id, QStringList{u"sync"_s}})
+             {QStringList{u"sync"_s}, QStringList{remoteCommand.first(), id} + remoteCommand.mid(1),
+              QStringList{u"sync"_s}})
             QCOMPARE(laptop.runCli(command).exitCode, 0);
         QCOMPARE(run(u"edit %1 72"_s.arg(id)).exitCode, 0);
         QCOMPARE(m_system->sync().exitCode, 4);
@@ -133,8 +134,8 @@ private Q_SLOTS:
         QCOMPARE(result.exitCode, username.isEmpty() ? 5 : 0);
         QCOMPARE(stringField(result.json(), "username"), username);
         const bool isAna = username == "ana"_L1;
-        QCOMPARE(run(u"list"_s).output.contains(anaEntry.toUtf8()), isAna);
-        QCOMPARE(run(u"history "_s + anaEntry.left(8)).exitCode, isAna ? 0 : 1);
+        QCOMPARE(run(u"list --plain"_s).output.contains(anaEntry.toUtf8()), isAna);
+        QCOMPARE(run(u"history "_s + anaEntry.right(7)).exitCode, isAna ? 0 : 1);
     }
 
     void signInDoesNotSuggestUserOfAnotherServer()

@@ -137,7 +137,7 @@ private Q_SLOTS:
         setup.sync();
         QCOMPARE(setup.client.runCli({u"list"_s, u"--json"_s}).json().value("entries"_L1),
                  QJsonValue(QJsonArray()));
-        QCOMPARE(setup.add(u"176lb"_s, {u"--tracker"_s, u"Mass"_s}).exitCode, 0);
+        QCOMPARE(setup.add(u"176lb"_s, {}, u"Mass"_s).exitCode, 0);
     }
 
     void removingDataRemovesImportHistory()

@@ -77,7 +77,7 @@ constexpr Feature features[] = {
         A: due skip Rent --period 2026-02
         A: recurring edit Rent 950)x",
      R"x(
-        AB: due list => ^\S+ 2026-03 2026-03-01 900.00 (€ )?NAME Rent \S+ 2026-04 2026-04-01 950.00 (€ )?NAME Rent$
+        AB: due list => ^RULE DATE PERIOD TRACKER VALUE NOTE \S+ 2026-03-01 2026-03 NAME 900.00 € Rent \S+ 2026-04-01 2026-04 NAME 950.00 € Rent$
         B: due add --all
         B: stats NAME --json => "exactTotal": "2750")x"},
     {"Reminders", "--template weight --field Weight:UNIT", "kg", "lb", R"x(

@@ -62,7 +62,7 @@ private Q_SLOTS:
             B: add Weight 80
             sync
             AB: list --plain => ^(synced \S+ 176.4 lb \S+ Weight ?){3}$
-            AB: stats Weight => overall( \(partial\))? 3 176.38 176.37 176.4 target: 0 below, 2 within, 1 above
+            AB: stats Weight => overall( \(partial\))? 3 176.4 176.4 176.4 target: 0 below, 2 within, 1 above
             AB: stats Weight --json => "mean": 176.38,)");
         row("a script names the unit after it has changed", R"(
             A: tracker add Weight --field Weight:kg:1
@@ -528,7 +528,7 @@ private Q_SLOTS:
             A: tracker add Home --template money)"_s +
                                        script;
         };
-        for (const char *edit : {"--label Flat", "--note Flat", "--value 500", "--at 2026-02-18"}) {
+        for (const char *edit : {"--label Flat", "--note Flat", "500", "--at 2026-02-18"}) {
             row(edit, uR"(
             A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01
             A: due add --all
@@ -903,7 +903,7 @@ private Q_SLOTS:
             sync
             A: delete NEWEST
             sync
-            AB: due list => ^\S+ 2026-02 2026-02-01 900.00 Home Rent$
+            AB: due list => ^RULE DATE PERIOD TRACKER VALUE NOTE \S+ 2026-02-01 2026-02 Home 900.00 € Rent$
             B: due add Rent 880
             sync
             AB: list --plain => ^synced 2026-02-01 880.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
@@ -960,7 +960,7 @@ private Q_SLOTS:
             A: tracker add Home --template money
             A: add Home 900 --at 2026-02-02 --label Housing
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
-            A: due add --all => due use.* Added 1 entry. Left out: \S+ 2026-02 .* similar entry: 2026-02-02 900.00
+            A: due add --all => due use.* Added 1 entry: .* Left out: .* 2026-02-01 2026-02 .* similar entry: 900.00 € in Home on Mon 2026-02-02
             A: due add Rent --json => DUE_QUESTION.* "added": 0
             A: due use Rent
             A: due list => ^$
@@ -974,7 +974,7 @@ private Q_SLOTS:
             today is 2026-03-15
             A: due list => ^$
             A: tracker unarchive Home
-            A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
+            A: due list => ^RULE DATE PERIOD TRACKER VALUE NOTE \S+ 2026-03-15 2026-03-15 Home 3.00 € Bus$
             A: list --plain => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
         row("a restored tracker lacks the entries that were deleted before it", R"(
             sign in B
@@ -996,7 +996,7 @@ private Q_SLOTS:
             today is 2026-03-15
             A: due list => ^$
             A: tracker undelete Home --with-entries
-            A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
+            A: due list => ^RULE DATE PERIOD TRACKER VALUE NOTE \S+ 2026-03-15 2026-03-15 Home 3.00 € Bus$
             A: list --plain => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
         row("a goal starts today, and a budget with its period", R"(
             today is 2026-03-10

@@ -354,7 +354,7 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --tracker Sleep --accept => resemble an existing entry: 1\.
             B: import FOLDER/1.csv --tracker Sleep --accept --similar update => added: 2, changed: 1,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
-            B: stats Sleep => overall 2 8:01:30 )x");
+            B: stats Sleep => overall 2 8:02 8:00 8:03 )x");
         row("two devices assume different currencies", R"x(
             sign in B
             AB: import SAMPLES/again-first.csv --accept

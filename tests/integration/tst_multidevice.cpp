@@ -60,8 +60,8 @@ private Q_SLOTS:
             QCOMPARE(show(*device, id)["label"_L1], u"evening"_s);
             QCOMPARE(entryNumber(show(*device, id)), 96);
         }
-        QVERIFY(m_laptop->runCli({u"list"_s}).output.endsWith("  label=evening\n"));
-        QVERIFY(desktop.runCli({u"history"_s, id}).output.endsWith("  label=fasting\n"));
+        QVERIFY(m_laptop->runCli({u"list"_s, u"--plain"_s}).output.endsWith("  label=evening\n"));
+        QVERIFY(desktop.runCli({u"history"_s, id}).output.endsWith("  fasting\n"));
 
         QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--label="_s}).exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
@@ -172,11 +172,11 @@ private:
     /// Adds an entry with the label "fasting", syncs both devices and returns its id.
     QString addOnBothDevices() const
     {
-        const QByteArray id =
-            m_system->client.runCli({u"add"_s, u"General"_s, u"95"_s, u"--label"_s, u"fasting"_s}).output;
+        const QString id =
+            stringField(m_system->add(u"95"_s, {u"--label"_s, u"fasting"_s}).json(), "clientEntryId");
         syncOn(m_system->client);
         syncOn(*m_laptop);
-        return QString::fromLatin1(id.trimmed());
+        return id;
     }
 
     static QJsonObject show(const Installation &device, const QString &id)

@@ -1,8 +1,13 @@
+#include "app/profile/journaldrafts.h"
+#include "app/profile/profilepaths.h"
+#include "models/tracker/tracker.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
+
+#include <DaybookSync/AccountManager>
 
 #include <memory>
 
@@ -37,7 +42,7 @@ private Q_SLOTS:
 
         QVERIFY(m_fixture->signInOn(m_fixture->client));
         QCOMPARE(m_fixture->sync().exitCode, 0);
-        const QByteArray entries = cli(u"list"_s).output;
+        const QByteArray entries = cli(u"list --plain"_s).output;
         QVERIFY(entries.contains("confidential") && entries.contains("pending"));
     }
 
@@ -48,6 +53,7 @@ private Q_SLOTS:
         QTest::newRow("server down") << 1 << "later"_ba;
         QTest::newRow("conflict") << 4 << "resolve"_ba;
         QTest::newRow("missing on the server") << 4 << "verify"_ba;
+        QTest::newRow("journal draft") << 1 << "draft"_ba;
         QTest::newRow("signed out") << 5 << "Sign in"_ba;
     }
 
@@ -55,7 +61,11 @@ private Q_SLOTS:
     {
         QFETCH(const int, exitCode);
         QFETCH(const QByteArray, advice);
-        if (exitCode == 1) {
+        if (advice == "draft") {
+            const ProfilePaths paths(m_fixture->client.dataFolder());
+            const AccountId account = AccountManager(paths.database()).current().value().id;
+            QVERIFY(JournalDrafts(paths, account).setText(defaultTracker().id, u"unfinished"_s));
+        } else if (advice == "later") {
             m_fixture->server.kill();
         } else if (advice == "resolve") {
             const QString id = m_fixture->addEntry(u"2"_s);

@@ -37,7 +37,10 @@ private Q_SLOTS:
         const QJsonObject entry =
             client.runCli({u"add"_s, text, u"1"_s, u"--note"_s, text, u"--json"_s}).json();
         QCOMPARE(entry["note"_L1].toString(), text);
+        client.setEnvironment(u"COLUMNS"_s, u"400"_s);
         QCOMPARE(client.runCli({u"list"_s}).output.count(expected.toUtf8()), 2);
+        QCOMPARE(client.runCli({u"list"_s, u"--plain"_s}).output.count(expected.toUtf8()), 2);
+        QCOMPARE(client.runCli({u"today"_s}).output.count(expected.toUtf8()), 1);
         QCOMPARE(
             client.runCli({u"show"_s, entry["clientEntryId"_L1].toString()}).output.count(expected.toUtf8()),
             2);

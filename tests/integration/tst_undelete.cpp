@@ -20,7 +20,7 @@ private Q_SLOTS:
         QCOMPARE(client.client.runCli({u"delete"_s, id}).exitCode, 0);
 
         const QByteArray unsynced = client.client.runCli({u"list"_s, u"--show"_s, u"unsynced"_s}).output;
-        QVERIFY2(unsynced.contains(id.toUtf8() + "  [deleted]"), unsynced);
+        QVERIFY2(unsynced.contains(id.right(7).toUtf8()) && unsynced.contains("unsynced deletion"), unsynced);
         QVERIFY(client.client.runCli({u"list"_s}).output.isEmpty());
 
         QCOMPARE(client.client.runCli({u"undelete"_s, id}).exitCode, 0);
@@ -86,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(system.sync().exitCode, 0);
         for (const QString &command : QStringList{u"sync"_s, u"delete "_s + id, u"sync"_s})
             QCOMPARE(run(b, command).exitCode, 0);
-        QCOMPARE(run(a, u"edit --value 13 "_s + id).exitCode, 0);
+        QCOMPARE(run(a, u"edit %1 13"_s.arg(id)).exitCode, 0);
         QCOMPARE(system.sync().exitCode, 4);
         QCOMPARE(run(a, u"resolve --keep both "_s + id).exitCode, 0);
         QCOMPARE(listedIds(a, u"list"_s), QStringList{id});
@@ -128,7 +128,7 @@ private:
     static QString addWeight(const Installation &device)
     {
         run(device, u"tracker add Weight --field Value:stone"_s);
-        const QString id = run(device, u"add Weight 11"_s).confirmedId();
+        const QString id = stringField(run(device, u"add Weight 11 --json"_s).json(), "clientEntryId");
         run(device, u"edit %1 12"_s.arg(id));
         return id;
     }
