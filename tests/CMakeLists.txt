@@ -243,7 +243,15 @@ add_test(NAME web_types COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/check
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME completion COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/integration/completion ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME tutorial_commands COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/commands ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+set(check_version3 ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME version3 COMMAND ${check_version3} Files Sqlite)
+add_test(NAME version3_postgresql COMMAND ${check_version3} Postgresql)
+set_tests_properties(version3 version3_postgresql PROPERTIES
+  TIMEOUT 400
+  ENVIRONMENT "DAYBOOK_FAKETIME=${DAYBOOK_FAKETIME};DAYBOOK_POSTGRESQL_FOLDER=${DAYBOOK_POSTGRESQL_FOLDER}")
 
 add_subdirectory(bench EXCLUDE_FROM_ALL)
 add_subdirectory(simulation)
@@ -257,7 +265,7 @@ set_tests_properties(tst_featureactions tst_household tst_minimalexample tst_tra
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} conformance_postgresql_2 tst_checkcommand tst_copycommand tst_databasetimeout
-  tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback)
+  tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback version3_postgresql)
 # conda-forge lacks the tools for the phone page, PgBouncer, desktop-file-utils and a Qt with libproxy. Only Debian gets zsh.
 daybook_label_tests(debian web web_webkit web_types tst_postgresql packaging desktop_proxy completion)
 
