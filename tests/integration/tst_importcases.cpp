@@ -452,6 +452,14 @@ private Q_SLOTS:
             A: add Sleep 6:45:18 --at 2026-02-02
             A: export FOLDER/sheet.csv --spreadsheet
             B: import FOLDER/sheet.csv --accept => 6:45:18 to 7:30 )x");
+        row("a habit and money", R"x(
+            A: tracker add Walk --template habit
+            A: tracker add Home --template money
+            A: add Walk --at 2026-02-01
+            A: add Home 12 --at 2026-02-02
+            A: export FOLDER/sheet.csv --spreadsheet
+            B: import FOLDER/sheet.csv --accept => added: 2,
+            B: list Walk => 2026-02-01 ✓)x");
         row("a corrected row of a complete export is reported", R"x(
             file 1.csv: date,values.value,values.value.unit,trackerId,clientEntryId|2026-02-03,12,,00000000-0000-8000-a3b0-c44298fc1c14,019c2233-0000-7000-8000-000000000001
             file 2.csv: date,values.value,values.value.unit,trackerId,clientEntryId|2026-02-03,21,,00000000-0000-8000-a3b0-c44298fc1c14,019c2233-0000-7000-8000-000000000001

@@ -168,7 +168,8 @@ void RoleDetector::detectValues()
         return hasMeasurements(column) && column.isInterval() == hasIntervals;
     });
     const bool hasNumbers = !valueColumns().isEmpty();
-    const bool isMoney = hasMoney();
+    // In Daybook's own layout, the money can belong to another tracker than the column.
+    const bool isMoney = hasMoney() && !namesTrackers(m_columns);
     for (const QList<int> texts = freeColumns(&ColumnSummary::isText); const int i : texts) {
         const ColumnSummary &column = m_columns[i];
         if (isMoney || (column.isNamed({Term::Note, Term::Unit, Term::Balance}) && !column.hasTicks()))
