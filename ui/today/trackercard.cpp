@@ -75,6 +75,7 @@ TrackerCard::TrackerCard(QWidget *parent)
         m_choices->setCurrentIndex(m_chosenIndex);
         m_input->setFocus();
     });
+    m_message->placeButtonsBelowText();
     connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &suggestion) {
         m_input->setText(suggestion);
         m_input->setFocus();

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 
 InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
     : QWidget(parent),
-      m_row(new QHBoxLayout(this)),
+      m_content(new QBoxLayout(QBoxLayout::LeftToRight)),
+      m_buttonRow(new QHBoxLayout),
       m_icon(new IconLabel),
       m_text(new QLabel)
 {
@@ -23,9 +24,12 @@ InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->addWidget(m_icon, 0, Qt::AlignVCenter);
-    m_row->addWidget(m_text, 1);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_icon, 0, Qt::AlignVCenter);
+    row->addLayout(m_content, 1);
+    m_content->addWidget(m_text, 1);
+    m_content->addLayout(m_buttonRow);
     if (closeMode == CloseMode::CloseButton) {
         auto *close = new QToolButton;
         close->setIcon(themedIcon("close"_L1));
@@ -33,12 +37,14 @@ InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
         close->setToolTip(tr("Close message"));
         close->setAccessibleName(close->toolTip());
         connect(close, &QToolButton::clicked, this, &InlineMessage::clear);
-        m_row->addWidget(close, 0, Qt::AlignTop);
+        row->addWidget(close, 0, Qt::AlignTop);
     }
     hide();
 }
 
 QString InlineMessage::text() const { return m_text->text(); }
+
+void InlineMessage::placeButtonsBelowText() { m_content->setDirection(QBoxLayout::TopToBottom); }
 
 void InlineMessage::showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field)
 {
@@ -48,8 +54,7 @@ void InlineMessage::showSuggestions(const QString &text, const QStringList &sugg
         connect(button, &QPushButton::clicked, this,
                 [this, suggestion] { Q_EMIT suggestionChosen(suggestion); });
         button->setAutoDefault(true); // Enter triggers the focused button.
-        m_row->insertWidget(m_row->indexOf(m_text) + 1 + static_cast<int>(m_suggestionButtons.size()),
-                            button);
+        m_buttonRow->addWidget(button);
         button->show(); // Show it now, so that an immediate Tab reaches it.
         setTabOrder(m_suggestionButtons.isEmpty() ? field : m_suggestionButtons.last(), button);
         m_suggestionButtons.append(button);

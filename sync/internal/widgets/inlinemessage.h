@@ -23,6 +23,7 @@ public:
     explicit InlineMessage(QWidget *parent = nullptr) : InlineMessage(CloseMode::NoCloseButton, parent) {}
     explicit InlineMessage(CloseMode closeMode, QWidget *parent = nullptr);
     QString text() const;
+    void placeButtonsBelowText(); ///< for a narrow parent
     /// Shows the error \p text with a button for each of \p suggestions. The buttons follow \p field in the
     /// tab order.
     void showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field);
@@ -45,7 +46,8 @@ Q_SIGNALS:
 private:
     void removeSuggestions();
 
-    QBoxLayout *m_row;
+    QBoxLayout *m_content; ///< the text and the buttons
+    QBoxLayout *m_buttonRow;
     IconLabel *m_icon;
     QLabel *m_text;
     QList<QWidget *> m_suggestionButtons;
