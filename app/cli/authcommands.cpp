@@ -244,6 +244,7 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
                          {u"server"_s, account.serverOrigin},
                          {u"localEntries"_s, localEntryCount}},
                         text + hints);
+    console.printHint(u"To exchange entries with the server, run 'daybook-cli sync'."_s);
     return ExitCode::Success;
 }
 

@@ -143,7 +143,7 @@ Tokens tokenize(const CLI::App &program, const QStringList &words)
             tokens.operands += words.mid(i + 1);
             break;
         }
-        if (word.size() < 2 || word[0] != u'-' || word[1].isDigit() || word[1] == u'.') {
+        if (word.size() < 2 || word[0] != u'-' || word[1].isDigit() || word[1] == u'.' || word[1] == u'/') {
             tokens.operands += word;
             continue;
         }
@@ -179,7 +179,7 @@ Result<const CLI::App *> findCommand(const CLI::App &program, const QStringList 
             command->get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
         if (matches.empty()) {
             QString question = suggestion(word, commandDescriptions(*command).keys());
-            if (question.isEmpty()) { // The word can belong to another noun.
+            if (question.isEmpty() && command == &program) { // The word can belong to a noun.
                 QStringList paths;
                 for (const CLI::App *subcommand : subcommands(program))
                     paths += commandPath(*subcommand).trimmed();
@@ -200,8 +200,10 @@ Result<void> checkOptions(const Grammar &grammar, const CLI::App &command, const
         const std::string name = option.toStdString();
         if (command.get_option_no_throw(name) || grammar.program.get_option_no_throw(name))
             continue;
-        return usageError(grammar, command, u"Unknown option %1"_s.arg(option),
-                          suggestion(option, optionDescriptions(command).keys()));
+        QString question = suggestion(option, optionDescriptions(command).keys());
+        if (option == "--date"_L1 || option == "--time"_L1) // The similar --data would select a folder.
+            question = command.get_option_no_throw("--at") ? u" Did you mean '--at'?"_s : QString();
+        return usageError(grammar, command, u"Unknown option %1"_s.arg(option), question);
     }
     if (tokens.isValueMissing)
         return usageError(grammar, command, u"%1 requires a value"_s.arg(tokens.optionNames.last()));

@@ -5,6 +5,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
 #include "app/platform/terminal.h"
+#include "app/profile/accountregistry.h"
 #include "app/profile/singleinstance.h"
 #include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/textsearch.h"
@@ -98,6 +99,25 @@ Result<Present> CommandContext::present(const EntryStore &store, const Tracker &
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
 
+QString CommandContext::missingDataAdvice() const
+{
+    const auto account = signedInAccount();
+    const auto profile = profileSummary(paths);
+    if (!account || !profile)
+        return {};
+    if (profile->localRecordCount > 0)
+        return u"Your local trackers are not in this account yet. Run 'daybook-cli adopt' first."_s;
+    const auto store = openStore(account->id);
+    if (const auto hasPulled = store ? (*store)->hasPulled() : Result(true); hasPulled && !*hasPulled)
+        return u"This computer has not downloaded the account yet. Run 'daybook-cli sync' first."_s;
+    return {};
+}
+
+QString conflictAdvice()
+{
+    return u"Two devices have changed the same entry. Run 'daybook-cli list --show conflicts', and then 'daybook-cli resolve'."_s;
+}
+
 Error incompleteRemovalError(Error cause)
 {
     cause.detail = u"Some data of the removed account may still be readable: %1. The next "
@@ -121,12 +141,16 @@ Result<void> checkIsUnambiguous(const TrackerList &trackers, const QString &name
     const QList<Tracker> candidates = trackers.candidatesFor(name);
     if (candidates.size() <= 1)
         return {};
-    QString detail =
-        u"Several trackers are named '%1'. Use one of these ids instead of the name, or rename or merge the trackers:"_s
-            .arg(name);
+    QStringList ids;
     for (const Tracker &tracker : candidates)
-        detail += u" %1 for %2;"_s.arg(tracker.id.toString(), tracker.title());
-    return Error{ErrorKind::InvalidArgument, detail.chopped(1) + u'.', u"AMBIGUOUS_TRACKER"_s};
+        ids += u"%1 for %2"_s.arg(tracker.id.toString(), tracker.title());
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"Several trackers are named '%1'. Use one of these ids instead of the name: %2. To combine the "
+        "trackers, run 'daybook-cli tracker merge %3 %4'."_s.arg(candidates.first().name, ids.join("; "_L1),
+                                                                 candidates.last().id.toString(),
+                                                                 candidates.first().id.toString()),
+        u"AMBIGUOUS_TRACKER"_s};
 }
 
 Result<Tracker> resolveTracker(const TrackerList &trackers, const QString &name)
@@ -187,25 +211,24 @@ Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
             ErrorKind::InvalidArgument,
             u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
 
-    constexpr int maxCandidates = 10;
-    TRY_ASSIGN(auto ids, store.idsEndingWith(entryCollection().name, digits, maxCandidates));
+    TRY_ASSIGN(auto ids, store.knownIds(entryCollection().name));
     TRY_ASSIGN(const auto records, otherRecords(store));
-    for (const Record &record : records) {
-        if (record.id.uuid().toString(QUuid::Id128).endsWith(digits, Qt::CaseInsensitive))
-            ids += record.id;
-    }
+    for (const Record &record : records)
+        ids += record.id;
+    ids.removeIf([&digits](const RecordId &id) { return !isAbbreviationOf(digits, id); });
     if (ids.isEmpty())
-        return Error{
-            ErrorKind::NotFound,
-            u"No entry has an id that ends with '%1'. Run 'daybook-cli list' to see the ids."_s.arg(text)};
+        return Error{ErrorKind::NotFound,
+                     u"No entry has the id '%1'. Run 'daybook-cli list' to see the ids."_s.arg(text)};
     if (ids.size() == 1)
         return ids.first();
+    constexpr int maxCandidates = 10;
     QStringList candidates;
-    for (const RecordId &id : std::as_const(ids))
-        candidates += u"%1 for %2"_s.arg(id.toString().section(u'-', -1), describeCandidate(store, id));
-    return Error{ErrorKind::InvalidArgument,
-                 u"'%1' matches several entries. Use a longer id: %2."_s.arg(text, candidates.join("; "_L1)),
-                 u"AMBIGUOUS_ID"_s};
+    for (const RecordId &id : ids.mid(0, maxCandidates))
+        candidates += u"%1 for %2"_s.arg(id.toString(), describeCandidate(store, id));
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"'%1' matches several entries. Use a complete id: %2."_s.arg(text, candidates.join("; "_L1)),
+        u"AMBIGUOUS_ID"_s};
 }
 
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments)

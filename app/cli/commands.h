@@ -29,6 +29,9 @@ struct CommandContext
     /// Returns the present for relative dates. Months start on the Tracker::monthStartDay of \p tracker.
     Result<Present> present(const EntryStore &store, const Tracker &tracker = {}) const;
 
+    /// Returns the step that precedes the use of a new account on this computer, or empty text.
+    QString missingDataAdvice() const;
+
     /// Makes a running desktop application reload its data.
     void notifyDataChanged() const;
 };
@@ -45,6 +48,8 @@ Error toCommandError(const AccountError &error);
 QString certificateAdvice(const ServerCertificate &certificate);
 /// Returns \p error with the next step appended if the server could not be reached.
 Error withConnectionAdvice(Error error);
+/// Returns the next step if the account has conflicts.
+QString conflictAdvice();
 /// Returns the error for an account removal that \p cause has interrupted.
 Error incompleteRemovalError(Error cause);
 
@@ -62,7 +67,7 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
 /// Fails if there is none.
 Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
 
-/// Returns the id that \p text spells out, or the only id in \p store that ends with \p text. The id can
+/// Returns the id that \p text spells out, or the only id in \p store that \p text abbreviates. The id can
 /// belong to a tracker or a setting. The error for an ambiguous \p text lists the candidates.
 Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text);
 /// Returns all records of \p store that are not entries.

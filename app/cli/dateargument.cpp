@@ -132,12 +132,14 @@ Result<TimeArgument> TimeArgument::parse(const QString &text)
         invalidDateError(u"2026-05-01, 07:30, 'yesterday 21:15' or an RFC 3339 time"_s, text);
     TimeArgument argument;
     argument.m_text = text;
-    if (const auto exact = EntryTime::fromString(text)) {
-        argument.m_exact = *exact;
+    if (const auto exact = EntryTime::fromString(text); exact && exact->time()) {
+        argument.m_exact = exact->time();
         return argument;
     }
     const QRegularExpressionMatch match = pattern.match(text.simplified());
-    const QString dayText = match.hasMatch() ? match.captured(u"day") : text;
+    argument.m_removesTime = text.endsWith(" -"_L1);
+    const QString dayText =
+        match.hasMatch() ? match.captured(u"day") : text.chopped(argument.m_removesTime ? 2 : 0);
     if (!match.hasMatch() || !dayText.isEmpty()) {
         const auto day = DateArgument::parseDay(dayText);
         if (!day)
@@ -156,30 +158,42 @@ Result<TimeArgument> TimeArgument::parse(const QString &text)
             EntryTime::fromString(dayText + u'T' + argument.m_time.toString(Qt::ISODate) + offset);
         if (!exact)
             return invalid;
-        argument.m_exact = *exact;
+        argument.m_exact = exact->time();
     }
     return argument;
 }
 
-Result<EntryTime> TimeArgument::resolve(const Present &present) const
+Result<EntryTime> TimeArgument::resolve(const Present &present,
+                                        const std::optional<EntryTime> &previous) const
 {
+    // Programs write Z regardless of the local time zone; see RFC 9557, section 2.
     if (m_exact)
-        return *m_exact;
+        return EntryTime(m_text.trimmed().endsWith(u'Z') ? withLocalOffset(m_exact->instant) : *m_exact);
+    const auto previousTime = previous ? previous->time() : std::nullopt;
+    QTime time = m_time;
+    if (time.isNull() && previousTime && !m_removesTime)
+        time = previousTime->wallClock().time();
+    const bool keepsDate = m_day.isNull() && previous;
     QDate date = m_day.isNull() ? present.today() : m_day.days(present).from;
-    if (m_time.isNull())
+    if (time.isNull())
         return EntryTime(date);
 
     // The hours before the day start end a relative day. A written date is that of the clock.
     const bool hasWrittenDate = m_text.trimmed().startsWith(date.toString(Qt::ISODate));
-    if (!hasWrittenDate && m_time.hour() < present.calendar.dayStartHour())
+    if (keepsDate)
+        date = previous->date();
+    else if (!hasWrittenDate && time.hour() < present.calendar.dayStartHour())
         date = date.addDays(1);
-    const QList<OffsetDateTime> times =
-        TimeResolver().resolve(clockTimeOf(date, Milliseconds(m_time.msecsSinceStartOfDay())));
+    const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
+    QList<OffsetDateTime> times = TimeResolver().resolve(clockTime);
+    const bool omitsPart = m_day.isNull() || m_time.isNull();
+    if (omitsPart && previousTime && *previousTime != withLocalOffset(previousTime->instant))
+        times = {{clockTime - previousTime->utcOffset, previousTime->utcOffset}};
     // The conversion checks the range of years.
     if (times.isEmpty() || !OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
         return Error{ErrorKind::InvalidArgument,
                      u"The time '%1' does not exist in the local time zone. Check --at."_s.arg(m_text)};
-    if (m_day.isNull() && times.first().instant > present.now.instant + std::chrono::hours(1))
+    if (m_day.isNull() && !keepsDate && times.first().instant > present.now.instant + std::chrono::hours(1))
         return Error{ErrorKind::InvalidArgument,
                      u"It is not yet %1. Name the day, as in --at 'yesterday %1'."_s.arg(m_text)};
     return EntryTime(times.first());

@@ -52,13 +52,16 @@ public:
 
     /// Fails with InvalidArgument if the local time zone skips the time, or if a time without a day is more
     /// than an hour ahead. Of a repeated local time, returns the first occurrence.
-    Result<EntryTime> resolve(const Present &present) const;
+    ///
+    /// An omitted day or time is that of \p previous, which also keeps its UTC offset if it is not local.
+    Result<EntryTime> resolve(const Present &present, const std::optional<EntryTime> &previous = {}) const;
 
 private:
     QString m_text;
-    std::optional<EntryTime> m_exact; ///< set if the text has a UTC offset
+    std::optional<OffsetDateTime> m_exact; ///< set if the text has a UTC offset
     DateArgument m_day;
     QTime m_time;
+    bool m_removesTime = false; ///< a hyphen follows the day
 };
 
 } // namespace daybook

@@ -55,7 +55,8 @@ void setEntryHandler(Command command, Result<ExitCode> (*handler)(const CommandC
 
 void addFieldOptions(Command command, EntryArguments &arguments)
 {
-    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt, TimeArgument::parse)
+    command
+        .addOption("--at", "TIME", "The day and time of the entry", arguments.recordedAt, TimeArgument::parse)
         .offers({u"today"_s, u"yesterday"_s});
     command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
     for (const Field &field : additionalEntryFields()) {
@@ -120,9 +121,11 @@ Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entr
     return reportChange(context, *store, id, sentence, previous ? std::optional(*previous) : std::nullopt);
 }
 
-/// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
+/// Returns \p entry, which belongs to \p tracker, with the values that the command line sets. \p previousTime
+/// is set for an edit.
 Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
-                                     const EntryArguments &arguments, const Present &present)
+                                     const EntryArguments &arguments, const Present &present,
+                                     const std::optional<EntryTime> &previousTime = {})
 {
     TRY_ASSIGN(const Tracker input, withInputUnits(tracker, arguments.units));
     TRY(assignValueWords(input, arguments.valueWords, entry.values));
@@ -136,7 +139,7 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
     }
     entry.isConfirmed = entry.isConfirmed || arguments.isConfirmed;
     if (arguments.recordedAt) {
-        TRY_ASSIGN(entry.recordedAt, arguments.recordedAt->resolve(present));
+        TRY_ASSIGN(entry.recordedAt, arguments.recordedAt->resolve(present, previousTime));
     }
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
@@ -276,6 +279,18 @@ Result<void> checkQuoting(const TrackerList &trackers, const QString &name, cons
     return {};
 }
 
+/// Asks whether a note gets the default value of \p tracker. A script gets that value, unless it is a dose.
+bool wantsDefaultValue(Console &console, const Tracker &tracker)
+{
+    const bool isDose = tracker.subject() == Subject::Medication;
+    if (!console.canAsk())
+        return !isDose;
+    const QString value = formatQuantity(tracker.fields.first(), *tracker.defaultValue, QLocale::c());
+    return console.confirm(
+        (isDose ? u"Did you take the dose of %1?"_s : u"Do you want to record %1 with this note?"_s)
+            .arg(value));
+}
+
 Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -292,8 +307,9 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
                 tracker.title())};
     TRY_ASSIGN(const Present present, context.present(*store));
     EntryFields entry{tracker.id, present.now};
-    const bool isNoteAlone = !hasValues && arguments.note && tracker.subject() == Subject::Medication;
-    if (texts.first().isEmpty() && !isNoteAlone)
+    const bool mayBeNoteAlone =
+        !hasValues && tracker.defaultValue && !arguments.note.value_or(QString()).isEmpty();
+    if (mayBeNoteAlone ? wantsDefaultValue(context.console, tracker) : texts.first().isEmpty())
         entry.setValue(tracker.fields.first().key, tracker.defaultValue);
     TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments, present));
     entry = trackers.followMerges(entry);
@@ -338,7 +354,8 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
             tracker = complete.target;
         }
         TRY_ASSIGN(const Present present, context.present(store));
-        TRY_ASSIGN(const EntryFields edited, withFieldOptions(tracker, moved, arguments, present));
+        TRY_ASSIGN(const EntryFields edited,
+                   withFieldOptions(tracker, moved, arguments, present, moved.recordedAt));
         TRY_ASSIGN(const CheckedEntry checked,
                    checkDraft(context.console, store, tracker, edited, arguments, entry));
         TRY(store.editEntry(entry, checked, isMove ? std::optional(tracker) : std::nullopt));
@@ -353,7 +370,10 @@ void addEditCommand(Command parent)
     const Command command = parent.addCommand(
         "edit", "Change an entry",
         {"3f2a9c1 72.1 --note \"After a run\"", "3f2a9c1 //66", "3f2a9c1 --at yesterday"},
-        std::string(valueHelp) + "An omitted value is kept, and - removes a value.\n" + TimeArgument::help);
+        std::string(valueHelp) +
+            "An amount stays spending or income, and 1200/ is spending. An omitted value is\n"
+            "kept, and - removes a value.\n" +
+            TimeArgument::help + "\nAn omitted day or time is kept, and \"yesterday -\" removes the time.");
     EntryArguments &arguments = command.setHandler(runEdit, CommandKind::ChangesEntries);
     addEntryId(command, arguments.entryId).required();
     command.addRemainingWords("VALUE", "The new values", arguments.valueWords);

@@ -7,11 +7,23 @@
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
+#include <QCryptographicHash>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Returns the digits whose end abbreviates \p id. An id starts with its time, which many ids share. A
+/// derived id ends with its content, which equal rows of an import share, so only its hash is distinctive.
+QString abbreviatedDigits(const RecordId &id)
+{
+    QByteArray bytes = id.uuid().toRfc4122();
+    if (id.isDerived())
+        bytes = QCryptographicHash::hash(bytes, QCryptographicHash::Sha1);
+    return QString::fromLatin1(bytes.toHex());
+}
 
 QString clockText(const EntryTime &time)
 {
@@ -65,7 +77,12 @@ TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &tracker
 
 } // namespace
 
-QString shortId(const RecordId &id) { return id.toString().right(7); }
+QString shortId(const RecordId &id) { return abbreviatedDigits(id).right(7); }
+
+bool isAbbreviationOf(const QString &digits, const RecordId &id)
+{
+    return abbreviatedDigits(id).endsWith(digits, Qt::CaseInsensitive);
+}
 
 QString describeValues(const Tracker &tracker, const EntryFields &entry)
 {

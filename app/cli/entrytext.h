@@ -9,8 +9,10 @@
 
 namespace daybook {
 
-/// Returns the last seven digits of \p id. The first digits of an id are its time, which many ids share.
+/// Returns seven hexadecimal digits that stand for \p id.
 QString shortId(const RecordId &id);
+/// Returns true if \p digits are the shortId() of \p id, or a shorter or longer form of it.
+bool isAbbreviationOf(const QString &digits, const RecordId &id);
 
 /// Returns the values of \p entry with their units, such as `120/80 mmHg`. Names the fields if the order
 /// alone does not identify them, as in `Income €1200.00`.

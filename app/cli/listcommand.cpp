@@ -178,6 +178,8 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         console.print((followsTable ? u"\n"_s : QString()) + entryPageText(page, trackers, arguments));
     }
     console.printResult({{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}}, {});
+    if (filter.trackerId && console.canAsk())
+        TRY(warnAboutUnlikelyEntries(context, *store, *filter.trackerId, {filter.from, filter.to}));
     if (ids.isEmpty() && otherMatches.isEmpty())
         console.printHint(u"No entry matches. To record one, run 'daybook-cli add TRACKER VALUE'."_s);
     if (hasMore && !arguments.limit && !console.isJson()) {

@@ -96,7 +96,12 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     const CommandContext context{paths, accounts, management, console, clock};
     if (invocation.kind != CommandKind::WithoutHousekeeping)
         resumeRemovalsBeforeCommand(context);
-    const auto result = invocation.run(context);
+    auto result = invocation.run(context);
+    if (!result && result.error().code == "UNKNOWN_TRACKER"_L1) {
+        Error error = result.error();
+        error.detail = (context.missingDataAdvice() + u' ' + error.detail).trimmed();
+        result = error;
+    }
     if (awaitsConversion(paths))
         console.printWarning(
             u"The data of Daybook 2.0 is not converted yet. See 'daybook-cli convert --help'."_s);

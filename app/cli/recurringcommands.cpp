@@ -81,11 +81,11 @@ QList<TrackerRule> listedRules(const TrackerList &trackers)
     return rules;
 }
 
-/// Returns true if \p name is the note of \p rule, or at least the last four characters of its id.
+/// Returns true if \p name is the note of \p rule, its id, or at least four digits of its shortId().
 bool isRuleName(const QString &name, const Recurrence &rule)
 {
     return foldCase(rule.terms.last().entry.note) == foldCase(name) ||
-           (name.size() >= 4 && rule.id.toString().endsWith(name, Qt::CaseInsensitive));
+           (name.size() >= 4 && (isAbbreviationOf(name, rule.id) || RecordId::fromString(name) == rule.id));
 }
 
 /// Returns the rules that have an occurrence after \p today.

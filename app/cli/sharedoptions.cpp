@@ -1,6 +1,7 @@
 #include "app/cli/sharedoptions.h"
 
 #include "app/platform/terminal.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/valuetext.h"
 
 #include <DaybookSync/ServerAddress>
@@ -8,6 +9,17 @@
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns those \p keys that have one of \p values.
+QStringList keysIn(const EntryValues &values, QStringList keys)
+{
+    keys.removeIf([&values](const QString &key) { return !values.contains(key); });
+    return keys;
+}
+
+} // namespace
 
 bool isBareNumber(const QString &text)
 {
@@ -40,16 +52,27 @@ Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units)
 
 Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text)
 {
-    if (text.contains(u','))
+    const bool acceptsComma = isTerminal(stdin) && QLocale().decimalPoint() == u',';
+    if (text.contains(u',') && !acceptsComma)
         return expectedError(u"a number without commas, such as 1250.5"_s, text);
-    const auto value = parseValue(field, text, QLocale::c());
+    const auto value = parseValue(field, text, acceptsComma ? QLocale() : QLocale::c());
+    if (!value && parseValue(field, text, QLocale::c()))
+        return Error{ErrorKind::InvalidArgument,
+                     u"In your locale, '%1' has two meanings. Enter %2 or %3."_s.arg(
+                         text, QString(text).remove(u'.'), QString(text).replace(u'.', u','))};
     if (value && isBareNumber(text) && needsExplicitUnit(field))
         return Error{ErrorKind::InvalidArgument,
                      u"The unit of '%1' has changed, so a script must name the unit, as in '%2'."_s.arg(
                          field.name, value->toString()),
                      u"UNIT_REQUIRED"_s};
-    if (value || field.type == FieldType::CheckMark || field.type == FieldType::Rating)
+    if (value)
         return value;
+    if (field.type == FieldType::CheckMark || field.type == FieldType::Rating) {
+        Error error = value.error();
+        if (!isBareNumber(text))
+            error.detail += ". For text, use --note."_L1;
+        return error;
+    }
     if (!field.isDuration() && !text.isEmpty() && text.back().isLetter()) {
         const QStringList units = field.convertibleUnits();
         Error error = expectedError(units.isEmpty() ? u"a number"_s
@@ -72,7 +95,7 @@ Result<Quantity> parseValueArgument(const TrackerField &field, const QString &te
 
 Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValues &values)
 {
-    const QList<TrackerField> fields = tracker.visibleFields();
+    QList<TrackerField> fields = tracker.visibleFields();
     const QStringList texts = splitValues(text, fields);
     if (texts.size() > fields.size())
         return Error{
@@ -80,13 +103,25 @@ Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValu
             u"%1 values were given, but the tracker takes at most %2. Run 'daybook-cli tracker list' to see its fields."_s
                 .arg(texts.size())
                 .arg(fields.size())};
+    // As in the window, a payment has one amount, which is either spending or income.
+    const auto incomeKey = pairedIncomeKey(tracker);
+    const QStringList amountKeys =
+        incomeKey ? QStringList{tracker.spendingField()->key, *incomeKey} : QStringList();
+    const QStringList previousKeys = keysIn(values, amountKeys);
+    if (incomeKey && texts.size() == 1 && previousKeys == QStringList{*incomeKey})
+        fields.first() = *tracker.field(*incomeKey);
+    EntryValues assigned;
     for (qsizetype i = 0; i < texts.size(); ++i) {
         if (texts[i] == "-"_L1) {
             values.remove(fields[i].key);
         } else if (!texts[i].isEmpty()) {
-            TRY_ASSIGN(values[fields[i].key], parseValueArgument(fields[i], texts[i]));
+            TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
+            assigned[fields[i].key] = withTypedSign(tracker, fields[i].key, value);
         }
     }
+    if (previousKeys.size() == 1 && !keysIn(assigned, amountKeys).isEmpty())
+        values.remove(previousKeys.first());
+    values.insert(assigned);
     return {};
 }
 

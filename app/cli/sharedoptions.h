@@ -22,10 +22,14 @@ Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units);
 
 /// Parses a value of \p field. Fails with InvalidArgument.
 ///
-/// Ignores the locale and rejects commas, so that a script has the same effect on every system.
-/// A bare number is in the display unit. It is rejected if the field needsExplicitUnit().
+/// If standard input is a terminal and the locale has a decimal comma, accepts `1,5` and `1.5`, and rejects
+/// the ambiguous `1.500`. Otherwise, rejects commas, so that a script has the same effect on every system. A
+/// bare number is in the display unit. It is rejected if the field needsExplicitUnit().
 Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text);
 /// Assigns the splitValues() of \p text to the visible fields. An omitted value is kept, and `-` removes it.
+///
+/// An amount of money replaces the previous amount, and has the sign that a user types; see withTypedSign().
+/// `/12` is income, `12/` is spending, and `12` keeps the kind of the previous amount.
 Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValues &values);
 /// Works like assignValues() for the \p words of the argument VALUE. Fails if a word is empty, as an unset
 /// shell variable is.

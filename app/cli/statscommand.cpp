@@ -362,6 +362,8 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
                 u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
                     .arg(reading.recordedAt.toString(), shortId(reading.id), problem));
         }
+        if (arguments.label && statistics.overall.count == 0)
+            omissions += u"No entry of this period has the label '%1'."_s.arg(toSingleLine(*arguments.label));
         isSmall = statistics.overall.count <= ReadingQuery::maxExaminedEntries;
         for (const Omission &omission : statistics.omissions)
             omissions += toSingleLine(omissionText(tracker, omission, QLocale::c()));

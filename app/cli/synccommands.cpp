@@ -290,6 +290,8 @@ Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arg
                       .arg(run.queue.needAttention())
                       .arg(run.queue.conflict) +
                   describeLostDeletions(run.lostDeletionCount) + toText(run.invalidRecords));
+    if (run.queue.conflict > 0)
+        context.console.printHint(conflictAdvice());
 
     TRY_ASSIGN(const ExitCode code, checkQueue(context.console, run));
     const bool isUpToDate =

@@ -84,7 +84,12 @@ Result<ExitCode> runToday(const CommandContext &context)
     context.console.printResult(
         {{u"day"_s, today.toString(Qt::ISODate)}, {u"reminders"_s, reminderArray}, {u"due"_s, dueArray}},
         sections.join(u'\n'));
-    if (trackers.listed().isEmpty())
+    TRY_ASSIGN(const RecordCounts counts, store->recordCounts());
+    if (counts.conflicts > 0)
+        context.console.printWarning(conflictAdvice());
+    if (const QString advice = context.missingDataAdvice(); trackers.listed().isEmpty() && !advice.isEmpty())
+        context.console.printHint(advice);
+    else if (trackers.listed().isEmpty())
         context.console.printHint(u"To create a tracker, run 'daybook-cli tracker add --template weight'."_s);
     else if (!overview.dueItems.isEmpty())
         context.console.printHint(u"\nTo record the recurring entries, run 'daybook-cli due add --all'."_s);

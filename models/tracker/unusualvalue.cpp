@@ -67,6 +67,8 @@ UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
     UsualRange range;
     if (field.key == u"weight")
         range.maximum = limit(400, "kg", range.maximum);
+    else if (field.key == u"systolic" || field.key == u"diastolic")
+        range.maximum = limit(350, "mmHg", range.maximum);
     else if (field.key == u"glucose") // Other numbers are probably in the other unit.
         range = {limit(20, "mg/dL", range.minimum), limit(1000, "mg/dL", range.maximum)};
     else if (field.isDuration() && tracker.subject() == Subject::Sleep) // 730 may be typed for 7:30.

@@ -202,18 +202,16 @@ Result<QList<Record>> RecordReader::lastOfEachGroup(const QString &collection, c
     return recordsById(collection, lastIds);
 }
 
-Result<QList<RecordId>> RecordReader::idsEndingWith(const QString &collection, const QString &digits,
-                                                    int limit) const
+Result<QList<RecordId>> RecordReader::knownIds(const QString &collection) const
 {
     TRY_ASSIGN(const CollectionTable *table, findTable(*d->context, collection));
     return selectAll(
         *d->context->connection,
-        u"SELECT DISTINCT local_id FROM (SELECT local_id FROM %1 WHERE account_id = @account UNION ALL "
-        "SELECT local_id FROM record_history WHERE account_id = @account AND collection = @collection) "
-        "WHERE substr(hex(local_id), -length(@digits)) = @digits "
-        "ORDER BY local_id LIMIT @limit"_s.arg(table->name()),
+        u"SELECT local_id FROM %1 WHERE account_id = @account UNION "
+        "SELECT local_id FROM record_history WHERE account_id = @account AND collection = @collection "
+        "ORDER BY local_id"_s.arg(table->name()),
         [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, d->context->account.id,
-        collection, digits.toUpper(), limit);
+        collection);
 }
 
 Result<QList<Operation>> RecordReader::operations(const RecordId &id) const

@@ -56,9 +56,9 @@ public:
     /// Fails with InvalidArgument unless \p collection has an index on exactly these two fields.
     Result<QList<Record>> lastOfEachGroup(const QString &collection, const QString &group,
                                           const QString &order) const;
-    /// Returns up to \p limit ids that end with the hexadecimal \p digits, in ascending order.
-    /// Includes deleted records that still have revisions. Scans all ids of \p collection.
-    Result<QList<RecordId>> idsEndingWith(const QString &collection, const QString &digits, int limit) const;
+    /// Returns all ids of \p collection in ascending order. Includes deleted records that still have
+    /// revisions.
+    Result<QList<RecordId>> knownIds(const QString &collection) const;
 
     /// Returns the operations of record \p id, in queue order.
     Result<QList<Operation>> operations(const RecordId &id) const;

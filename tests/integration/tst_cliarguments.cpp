@@ -109,7 +109,7 @@ private Q_SLOTS:
         row("2026-05-01 09:00", "2026-05-01T09:00:00+02:00");
         row("2026-01-13T09:10:30", "2026-01-13T09:10:30+01:00");
         row("2026-05-01 09:00-05:00", "2026-05-01T09:00:00-05:00");
-        row("2026-05-01T09:00Z", "2026-05-01T09:00:00Z");
+        row("2026-05-01T09:00Z", "2026-05-01T11:00:00+02:00");
         row("2026-10-25 02:30", "2026-10-25T02:30:00+02:00"); // Daylight saving time repeats this hour.
         row("2026-03-29 02:30", "");                          // Daylight saving time skips this hour.
         row("2026-05-01 25:00", "");
@@ -192,8 +192,8 @@ private Q_SLOTS:
         for (const QString &command : {u"delete 1abcdef"_s, u"edit cdef 9"_s}) {
             const ProcessResult result = run(command);
             QCOMPARE(result.exitCode, 2);
-            QVERIFY2(result.errorOutput.contains(
-                         "000001abcdef for 1 in General on Fri 2026-05-01; 000011abcdef for 2 in"),
+            QVERIFY2(result.errorOutput.contains("000001abcdef for 1 in General on Fri 2026-05-01; "
+                                                 "01970000-0000-7000-8000-000011abcdef for 2 in"),
                      result.errorOutput);
         }
         QCOMPARE(run(u"list --json"_s).output, before);

@@ -114,6 +114,30 @@ private Q_SLOTS:
         QVERIFY2(entry.contains(R"("number": 176, "unit": "lb")"), screen() + entry);
     }
 
+    void readsNumberInLocale_data()
+    {
+        QTest::addColumn<QString>("locale");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QByteArray>("expected");
+        QTest::newRow("comma") << u"de_DE.UTF-8"_s << u"12,5"_s << "Recorded 12.5 "_ba;
+        QTest::newRow("point") << u"de_DE.UTF-8"_s << u"12.5"_s << "Recorded 12.5 "_ba;
+        QTest::newRow("groups") << u"de_DE.UTF-8"_s << u"1.200,5"_s << "Recorded 1200.5 "_ba;
+        QTest::newRow("two meanings") << u"de_DE.UTF-8"_s << u"1.200"_s << "Enter 1200 or 1,200."_ba;
+        QTest::newRow("English point") << u"en_US.UTF-8"_s << u"1.200"_s << "Recorded 1.2 "_ba;
+        QTest::newRow("English comma") << u"en_US.UTF-8"_s << u"1,200"_s << "without commas"_ba;
+    }
+
+    void readsNumberInLocale()
+    {
+        QFETCH(QString, locale);
+        QFETCH(QString, text);
+        QFETCH(QByteArray, expected);
+        start(u"daybook-cli --data FOLDER/client/data add General "_s + text, locale);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        const QByteArray output = m_process->readAllStandardOutput() + screen();
+        QVERIFY2(output.contains(expected), output);
+    }
+
     void asksBeforeUnlikelyChange_data()
     {
         QTest::addColumn<QString>("command");
@@ -132,6 +156,9 @@ private Q_SLOTS:
         row("replaced meter", "add Gas 3", "y\n5550\n", 0, "replacedReadings[^}]*:5550,.*values[^}]*:3,");
         row("old meter as before", "add Gas 3", "y\n\n", 0, "replacedReadings[^}]*:5400,.*values[^}]*:3,");
         row("meter not replaced", "add Gas 3", "no\n", 1, "number.:5400,");
+        row("first blood pressure", "add Pressure 1200/80", "n\n", 1, "number.:5400,");
+        row("note with a dose", "add Pill --note Food", "y\n", 0, "Food.*number.:1[,}]");
+        row("note without a slip", "add Smoking --note Resisted", "n\n", 0, "^(?!.*number).*Resisted");
         row("keep a tracker", "tracker delete Gas", "n\n", 1, "number.:5400,");
         row("delete a tracker", "tracker delete Gas", "y\n", 0, "^{}$");
     }
@@ -144,6 +171,9 @@ private Q_SLOTS:
         const Installation &client = m_system->client;
         client.addTracker(u"Weight"_s, {u"--template=weight"_s, u"--field=Weight:kg"_s});
         client.addTracker(u"Gas"_s, {u"--template=gas"_s});
+        client.addTracker(u"Pressure"_s, {u"--template=blood-pressure"_s});
+        client.addTracker(u"Pill"_s, {u"--template=medication"_s});
+        client.addTracker(u"Smoking"_s, {u"--template=avoid"_s});
         QCOMPARE(m_system->add(u"5400"_s, {u"--at=yesterday"_s}, u"Gas"_s).exitCode, 0);
 
         start(u"daybook-cli --data FOLDER/client/data "_s + command);
@@ -182,12 +212,13 @@ private Q_SLOTS:
 
 private:
     /// Starts \p commandLine with standard input and standard error on the terminal.
-    void start(const QString &commandLine)
+    void start(const QString &commandLine, const QString &locale = u"C.UTF-8"_s)
     {
         const QStringList words =
             commandLine.split(u' ').replaceInStrings(u"FOLDER/"_s, m_system->path({}) + u'/');
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"XDG_CONFIG_HOME"_s, m_system->path(u"client/home/config"_s));
+        environment.insert(u"LC_ALL"_s, locale);
         environment.remove(u"DBUS_SESSION_BUS_ADDRESS"_s); // Disables the keychain.
         m_process = std::make_unique<QProcess>();
         m_process->setProcessEnvironment(environment);

@@ -41,6 +41,33 @@ private Q_SLOTS:
             "Recorded Water 55 % in Body on Wed 2026-03-04 (id #######).\n");
         row("edit", "add General 1 --at today; edit ID 2",
             "The entry ####### is now 2 in General on Wed 2026-03-04.\n");
+        row("edit keeps income",
+            "tracker add M --template money --field Amount:USD --field Income:USD; add M /1200 --at today; "
+            "edit ID 1300",
+            "The entry ####### is now Income 1300.00 USD in M on Wed 2026-03-04.\n");
+        row("edit makes income",
+            "tracker add M --template money --field Amount:USD --field Income:USD; add M 12 --at today; edit "
+            "ID /12",
+            "The entry ####### is now Income 12.00 USD in M on Wed 2026-03-04.\n");
+        row("edit makes spending",
+            "tracker add M --template money --field Amount:USD --field Income:USD; add M /12 --at today; "
+            "edit ID 12/",
+            "The entry ####### is now 12.00 USD in M on Wed 2026-03-04.\n");
+        row("edit removes the first value",
+            "tracker add B --field Fat:% --field Water:%; add B 20/55 --at today; edit ID -/56",
+            "The entry ####### is now Water 56 % in B on Wed 2026-03-04.\n");
+        row("due income with another amount",
+            "tracker add M --template money --field Amount:USD --field Income:USD; recurring add M /3000 "
+            "--on 1 --note Pay --from 2026-03; due add Pay 3100",
+            "Added 1 entry: Income 3100.00 USD in M on Sun 2026-03-01.\n");
+        row("changed rule for income",
+            "tracker add M --template money --field Amount:USD --field Income:USD; recurring add M /3000 "
+            "--on 1 --note Pay --from 2026-03; recurring edit Pay 3100 --from 2026-03; due add Pay",
+            "Added 1 entry: Income 3100.00 USD in M on Sun 2026-03-01.\n");
+        row("typed spending is no refund",
+            "tracker add M --template money --field Amount:USD --field Income:USD --spending negative; add M "
+            "12 --at today",
+            "Recorded -12.00 USD in M on Wed 2026-03-04 (id #######).\n");
         row("delete", "add General 1 --at today; delete ID",
             "Deleted 1 in General on Wed 2026-03-04.\nTo restore it, run 'daybook-cli undelete #######'.\n");
         row("undelete", "add General 1 --at today; delete ID; undelete ID",
@@ -133,6 +160,8 @@ private Q_SLOTS:
         row("00:45", "2026-03-04T00:45:00+01:00", "2026-03-04T01:30:00+01:00", 4);
         row("yesterday 01:00", "2026-03-04T01:00:00+01:00", "2026-03-04T12:00:00+01:00", 4);
         row("2026-03-03 01:00", "2026-03-03T01:00:00+01:00", "2026-03-04T12:00:00+01:00", 4);
+        row("2026-03-02T23:30:00Z", "2026-03-03T00:30:00+01:00");
+        row("2026-03-02T23:30:00+00:00", "2026-03-02T23:30:00Z");
         row("last week", "");
         row("7.30", "");
     }
@@ -148,6 +177,51 @@ private Q_SLOTS:
             u"settings edit --day-start %1; add General 1 --json --at \"%2\""_s.arg(dayStartHour).arg(text));
         QVERIFY2(result.exitCode == (expected.isEmpty() ? 2 : 0), result.description());
         QCOMPARE(stringField(result.json(), expected.contains(u'T') ? "time" : "date"), expected);
+    }
+
+    void editKeepsOmittedPartOfTime_data()
+    {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *before, const char *text, const char *expected) {
+            QTest::addRow("%s to %s", before, text)
+                << QString::fromLatin1(before) << QString::fromLatin1(text) << QString::fromLatin1(expected);
+        };
+        row("2026-03-01 07:30", "20:00", "2026-03-01T20:00:00+01:00");
+        row("2026-03-01", "08:00", "2026-03-01T08:00:00+01:00");
+        row("2026-03-01 07:30", "yesterday", "2026-03-03T07:30:00+01:00");
+        row("2026-03-01 07:30", "2025-07-01", "2025-07-01T07:30:00+02:00");
+        row("2026-03-01 07:30", "yesterday -", "2026-03-03");
+        row("2026-03-01", "yesterday", "2026-03-03");
+        row("2026-03-01T07:30:00+09:00", "08:00", "2026-03-01T08:00:00+09:00");
+        row("2026-03-01T07:30:00+09:00", "yesterday 08:00", "2026-03-03T08:00:00+01:00");
+    }
+
+    void editKeepsOmittedPartOfTime()
+    {
+        QFETCH(QString, before);
+        QFETCH(QString, text);
+        QFETCH(QString, expected);
+        const ProcessResult result =
+            runAll(u"add General 1 --at \"%1\"; edit ID --json --at \"%2\""_s.arg(before, text));
+        QCOMPARE(stringField(result.json(), expected.contains(u'T') ? "time" : "date"), expected);
+    }
+
+    void importedRowsWithEqualValuesHaveOwnShortIds()
+    {
+        const QString path = m_folder->filePath(u"scale.csv"_s);
+        QVERIFY(overwriteFile(path, "Date,Weight\n2026-03-01,72.4\n2026-03-02,72.4\n2026-03-03,72.4\n"));
+        const QString table = QString::fromUtf8(
+            runAll(u"tracker add Weight; import %1 --tracker Weight --accept; list Weight"_s.arg(path))
+                .output);
+        const QStringList rows = table.trimmed().split(u'\n').mid(1);
+        QCOMPARE(rows.size(), 3);
+        for (const QString &row : rows) {
+            const QStringList cells = row.split(u' ', Qt::SkipEmptyParts);
+            const ProcessResult result = runAll(u"delete %1; undelete %1"_s.arg(cells[0]));
+            QVERIFY2(result.output.contains(cells[1].toUtf8()), result.description());
+        }
     }
 
     void resolvesPeriod_data()
@@ -206,6 +280,9 @@ private Q_SLOTS:
         QTest::newRow("start") << u"list hei"_s << "Did you mean 'Height'?"_ba;
         QTest::newRow("none is near") << u"add Bus 1"_s << "'Bus'. Run"_ba;
         QTest::newRow("missing quotes") << u"add Car 2 50000"_s << "'Car' or 'Car 2'"_ba;
+        QTest::newRow("option for the day")
+            << u"add Weight 70 --date yesterday"_s << "Did you mean '--at'?"_ba;
+        QTest::newRow("command of another noun") << u"recurring delete Fee"_s << "'delete'. Run"_ba;
         QTest::newRow("two rules") << u"recurring edit Fee 5"_s << "for 2 in Weight"_ba;
     }
 
