@@ -101,27 +101,13 @@ struct ChangeFeed::Poll
             deadline = std::chrono::steady_clock::now() + parameters->wait;
     }
 
-    Decoded<FeedRequest> currentParameters()
-    {
-        const std::lock_guard lock(cursorMutex);
-        return parameters;
-    }
-
-    /// Continues after an empty page, so that the next check skips the changes in other collections.
-    void advanceTo(const QString &cursor)
-    {
-        const std::lock_guard lock(cursorMutex);
-        parameters->query.cursor = ChangeCursor::fromString(cursor);
-    }
-
     const ServerRequest request;
     Decoded<FeedRequest> parameters;
-    std::mutex cursorMutex; ///< guards the cursor in `parameters`, because checks can overlap
     std::chrono::steady_clock::time_point deadline;
     OnceResponder responder;
-    QByteArray accountId;           ///< set by the first check
-    Actor actor;                    ///< set by the first check
-    std::atomic_flag isCheckQueued; ///< coalesces wake-ups: a queued check sees all earlier commits
+    QByteArray accountId;              ///< set by the first check
+    Actor actor;                       ///< set by the first check
+    std::atomic<int> recheckCount = 0; ///< the calls of recheck() since the poll was last idle
 };
 
 ChangeFeed::ChangeFeed(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
@@ -144,10 +130,8 @@ void ChangeFeed::handle(const ServerRequest &request, ResponseCallback respond)
 void ChangeFeed::check(const PollPointer &poll, Pass pass)
 {
     const auto hasResult = std::make_shared<bool>(true);
-    // Read the cursor before the transaction starts. An overlapping check could otherwise advance it beyond
-    // this check's snapshot, which would look like a restored database.
-    const auto findPage = [this, poll, pass, hasResult, parameters = poll->currentParameters()](
-                              Transaction &transaction, const Actor &actor) {
+    const auto findPage = [this, poll, pass, hasResult,
+                           parameters = poll->parameters](Transaction &transaction, const Actor &actor) {
         if (!parameters)
             return problemResponse(parameters.error());
         if (pass == Pass::First) {
@@ -158,25 +142,30 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
         if (!page)
             return problemResponse(page.error());
         *hasResult = !page->changes.empty() || transaction.hasFailed();
-        if (!*hasResult)
-            poll->advanceTo(page->nextCursor);
+        if (!*hasResult) // The next check skips the changes in other collections.
+            poll->parameters->query.cursor = ChangeCursor::fromString(page->nextCursor);
         return jsonResponse(200, encodeChangePage(*page));
     };
     const AccessRule rule{AccountHeader::Optional, AccessScope::ReadOnly};
     const auto handler = pass == Pass::First
                              ? m_authenticator.withAuthAndRateLimit(poll->request, rule, findPage)
                              : m_authenticator.withAuth(poll->request, rule, findPage);
-    const auto run = [poll, handler](Transaction &transaction) {
-        poll->isCheckQueued.clear();
-        return handler(transaction);
-    };
     const auto onFinished = [this, poll, pass, hasResult](ServerResponse response) {
         if (*hasResult || !canWait(*poll))
             finish(poll, std::move(response));
         else if (pass == Pass::First)
             startLongPoll(poll);
+        else if (poll->recheckCount.exchange(0) > 1) // The check may have missed a later commit.
+            recheck(poll);
     };
-    m_executor.read(makeTask(run, onFinished));
+    m_executor.read(makeTask(handler, onFinished));
+}
+
+/// Runs one check of \p poll at a time, so that a burst of writes cannot fill the queue of the readers.
+void ChangeFeed::recheck(const PollPointer &poll)
+{
+    if (poll->recheckCount++ == 0)
+        check(poll, Pass::Recheck);
 }
 
 void ChangeFeed::startLongPoll(const PollPointer &poll)
@@ -188,10 +177,10 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
     // A weak pointer lets a completed poll be freed before the timer fires.
     m_timer.schedule(std::chrono::ceil<std::chrono::milliseconds>(remaining),
                      [this, weak = std::weak_ptr(poll)] {
-                         if (const auto pending = weak.lock(); pending && !pending->responder.hasResponded())
-                             check(pending, Pass::Recheck);
+                         if (const auto pending = weak.lock())
+                             recheck(pending);
                      });
-    check(poll, Pass::Recheck); // A change may have committed before the poll was registered.
+    recheck(poll); // A change may have committed before the poll was registered.
 }
 
 /// Returns false if the credential or its scope already has the maximum number of long polls.
@@ -242,8 +231,7 @@ void ChangeFeed::wakeLongPolls(const QByteArray &accountId)
         polls = accountId.isEmpty() ? m_longPolls.values() : m_longPolls.values(accountId);
     }
     for (const PollPointer &poll : polls)
-        if (!poll->isCheckQueued.test_and_set())
-            check(poll, Pass::Recheck);
+        recheck(poll);
 }
 
 void ChangeFeed::stopLongPolls()
@@ -257,7 +245,7 @@ void ChangeFeed::stopLongPolls()
         polls = m_longPolls.values();
     }
     for (const PollPointer &poll : polls)
-        check(poll, Pass::Recheck);
+        recheck(poll);
 }
 
 } // namespace daybook::server

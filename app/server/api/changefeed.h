@@ -35,6 +35,7 @@ private:
     void check(const PollPointer &poll, Pass pass);
     /// Checks the long polls of \p accountId again, or all long polls if \p accountId is empty.
     void wakeLongPolls(const QByteArray &accountId);
+    void recheck(const PollPointer &poll);
     void startLongPoll(const PollPointer &poll);
     bool registerLongPoll(const PollPointer &poll);
     void finish(const PollPointer &poll, ServerResponse response);
