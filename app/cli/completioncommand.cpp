@@ -23,7 +23,7 @@ QStringList shellWords(const QString &line)
     for (qsizetype i = 0; i < line.size(); ++i) {
         const QChar c = line[i];
         if (c == u'\\' && quote != u'\'')
-            words.last() += line.mid(++i, 1);
+            words.last() += QStringView(line).mid(++i, 1);
         else if (quote.isNull() ? c == u'"' || c == u'\'' : c == quote)
             quote = quote.isNull() ? c : QChar();
         else if (!quote.isNull() || !c.isSpace())
