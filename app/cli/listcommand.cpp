@@ -4,6 +4,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
+#include "models/entry/fieldtext.h"
 
 namespace daybook {
 
