@@ -114,8 +114,11 @@ function open() {
 export async function transact(mode, work, durability = 'strict') {
   // Mobile browsers can close the connection of a page in the background, so keep none.
   const database = await open();
+  const finished = new AbortController();
   try {
     const transaction = database.transaction(['settings', 'records', 'drafts'], mode, {durability});
+    // WebKit freezes a page in its back/forward cache, and an unfinished transaction would block the next page.
+    addEventListener('pagehide', () => transaction.abort(), {signal: finished.signal});
     const committed = new Promise((resolve, reject) => {
       transaction.oncomplete = resolve;
       transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'));
@@ -128,6 +131,7 @@ export async function transact(mode, work, durability = 'strict') {
     const [result] = await Promise.all([work(stores), committed]);
     return result;
   } finally {
+    finished.abort();
     database.close();
   }
 }

@@ -43,6 +43,20 @@ class RecordingTest(PhoneTestCase):
         self.go_online()
         self.expect_synced(71, 72, 73)
 
+    def test_leaving_during_transaction_does_not_block_storage(self):
+        self.phone.record(71)
+        self.expect_synced(71)
+        self.phone.evaluate('''{
+            const {transact, resultOf} = await import("./database.js");
+            await new Promise(started => transact("readwrite", async ({records}) => {
+                await resultOf(records.clear());
+                for (started(); ; await resultOf(records.count()));
+            }));
+        }''')
+        self.phone.open(self.server.url + '/phone/')
+        self.phone.record(72)
+        self.expect_synced(71, 72)
+
     def test_retries_lost_response_with_same_key(self):
         keys = self.lose_responses()
         self.phone.record(71)
