@@ -881,7 +881,9 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
     int remaining = maxScannedReadings;
     std::optional<qint64> latestKey;
     bool hasValues = false;
-    TRY(source.scan({}, Qt::DescendingOrder, [&](const Reading &reading) {
+    TRY(source.scan(datesFor({{}, today}), Qt::DescendingOrder, [&](const Reading &reading) {
+        if (dayOfReading(reading, tracker, calendar) > today)
+            return true;
         if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal()))
             latestKey = reading.key;
         hasValues = hasValues || reading.values.front();
@@ -891,6 +893,12 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
             return false;
         return isAveraged(tracker.kind) ? summary.sparkline.size() < sparklineReadings : !hasValues;
     }));
+    if (!latestKey) {
+        TRY(source.scan({}, Qt::AscendingOrder, [&](const Reading &reading) {
+            latestKey = reading.key;
+            return false;
+        }));
+    }
     if (latestKey) {
         TRY_ASSIGN(const QList<Reading> latest, source.readings({*latestKey}));
         summary.latest = latest.first();

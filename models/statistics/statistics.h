@@ -308,8 +308,8 @@ struct TrackerStatistics
 struct TrackerSummary
 {
     QDate today = {};
-    std::optional<Reading> latest = {};
-    QDate latestDay = {}; ///< the day of `latest`
+    std::optional<Reading> latest = {}; ///< up to `today`, or else the first reading after it
+    QDate latestDay = {};               ///< the day of `latest`
     /// The times of the entries that can settle a reminder, oldest first. Only a tracker with a reminder and
     /// a medication have them, for the last two months.
     QList<EntryTime> recentEntries = {};

@@ -478,6 +478,35 @@ private Q_SLOTS:
         QCOMPARE(pressure.summary().latestDay, day("03-01"));
     }
 
+    void summarySkipsEntriesAfterToday_data()
+    {
+        QTest::addColumn<QString>("templateId");
+        QTest::addColumn<QString>("entries");
+        QTest::addColumn<QDate>("latestDay");
+        QTest::addColumn<int>("sparklineSize");
+        QTest::newRow("next weeks") << "weight"
+                                    << "05-30 80, 05-31 79, 06-20 70" << day("05-31") << 2;
+        QTest::newRow("tomorrow") << "weight"
+                                  << "06-01* 80, 06-02* 79" << day("06-01") << 1;
+        QTest::newRow("later today") << "weight"
+                                     << "05-31 80, 06-01T20:00 79" << day("06-01") << 2;
+        QTest::newRow("daily total") << "sleep"
+                                     << "06-01 7:30, 06-02 6:00" << day("06-01") << 1;
+        QTest::newRow("nothing earlier") << "weight"
+                                         << "06-10 80, 06-20 79" << day("06-10") << 0;
+    }
+
+    void summarySkipsEntriesAfterToday()
+    {
+        QFETCH(QString, templateId);
+        QFETCH(QString, entries);
+        Scenario scenario(templateId, entries);
+        scenario.now = u"06-01T12:00"_s;
+        const TrackerSummary summary = scenario.summary();
+        QTEST(summary.latestDay, "latestDay");
+        QTEST(int(summary.sparkline.size()), "sparklineSize");
+    }
+
     void dailyAverageCoversDaysFromFirstEntryToToday()
     {
         Scenario expenses(u"expenses"_s, u"12-31 500"_s);
