@@ -45,7 +45,7 @@ public:
 
     /// Writes \p text to standard error in either mode.
     void printDiagnostic(const QString &text);
-    /// Writes the line \p text to standard error, but only for a user who reads text output on a terminal.
+    /// Writes the line \p text to standard error, but only on a terminal and without `--json`.
     void printHint(const QString &text);
     void printWarning(const QString &message);
     /// Prints \p error and returns \p exitCode, which by default depends on the kind of the error.

@@ -91,9 +91,9 @@ Result<void> checkIsEntry(const EntryStore &store, const RecordId &id)
     return {};
 }
 
-/// Notifies the desktop application of a change to record \p id, and confirms it with \p sentence. There, %1
-/// stands for the description of the record, and %2 for its shortId(). \p previous is the record before the
-/// change, which is described if the change has removed it.
+/// Notifies the desktop application of a change to record \p id, and confirms it with \p sentence, in which
+/// %1 is the description of the record and %2 is its shortId(). \p previous is the record before the change,
+/// which is described if the change has removed it.
 ExitCode reportChange(const CommandContext &context, const EntryStore &store, const RecordId &id,
                       const QString &sentence, const std::optional<Record> &previous = {})
 {
@@ -175,7 +175,7 @@ Result<CheckedEntry> checkDraft(Console &console, const EntryStore &store, const
         return checked.confirmed();
 
     const TrackerField &field = question->field;
-    const QString answer = console.ask(u"What was the last reading of the old meter? [%1]"_s.arg(
+    const QString answer = console.ask(u"Last reading of the old meter [%1]:"_s.arg(
         formatQuantity(field, question->adjacentValue, QLocale::c())));
     EntryFields replaced = draft;
     TRY_ASSIGN(replaced.replacedReadings[field.key],
@@ -193,6 +193,9 @@ void warnAboutQuestion(Console &console, const CheckedEntry &entry, const Record
         u"To correct it, run 'daybook-cli edit %1 VALUE'. To keep it, run 'daybook-cli edit %1 --confirm'."_s;
     if (question->reason == UnusualValue::Reason::SamePayment)
         advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
+    else if (question->reason == UnusualValue::Reason::InFuture ||
+             question->reason == UnusualValue::Reason::InDistantPast)
+        advice = u"To correct it, run 'daybook-cli edit %1 --at DATE'."_s;
     else if (mayBeReplacedMeter(*question))
         advice += " For a replaced meter, add its last reading with --old-meter."_L1;
     console.printWarning(question->question(QLocale::c()) + " The entry is saved. "_L1 +
@@ -279,12 +282,19 @@ Result<void> checkQuoting(const TrackerList &trackers, const QString &name, cons
     return {};
 }
 
-/// Asks whether a note gets the default value of \p tracker. A script gets that value, unless it is a dose.
+/// Asks whether a note gets the default value of \p tracker. A script gets that value, unless it is a dose
+/// or would end a streak.
 bool wantsDefaultValue(Console &console, const Tracker &tracker)
 {
     const bool isDose = tracker.subject() == Subject::Medication;
-    if (!console.canAsk())
-        return !isDose;
+    if (!console.canAsk()) {
+        if (!isDose && !tracker.isHabitToAvoid())
+            return true;
+        console.printWarning(
+            u"The note has no VALUE, so it does not count in '%1'. "
+            "To count it, give the entry a value with 'daybook-cli edit'."_s.arg(tracker.title()));
+        return false;
+    }
     const QString value = formatQuantity(tracker.fields.first(), *tracker.defaultValue, QLocale::c());
     return console.confirm(
         (isDose ? u"Did you take the dose of %1?"_s : u"Do you want to record %1 with this note?"_s)

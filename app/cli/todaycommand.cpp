@@ -101,7 +101,7 @@ Result<ExitCode> runToday(const CommandContext &context)
 void addTodayCommand(Command parent)
 {
     parent
-        .addCommand("today", "Show what is due, and the state of each tracker", {"", "--json"},
+        .addCommand("today", "Show reminders, due items, and the state of each tracker", {"", "--json"},
                     "An entry settles a reminder. 'daybook-cli due' settles a recurring entry.")
         .setHandler(runToday);
 }

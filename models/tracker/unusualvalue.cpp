@@ -22,6 +22,8 @@ struct Plausibility
 constexpr qsizetype maxComparedValues = 10;
 /// An entry that is further in the future is unusual. The limit exceeds the longest month.
 constexpr std::chrono::days maxTimeAhead(32);
+/// An earlier year is probably a typing error.
+constexpr int minUsualYear = 1900;
 
 /// A value that its field can convert.
 struct Sample
@@ -60,9 +62,9 @@ constexpr double halfStep = 0.0005;
 UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
 {
     const auto limit = [&field](qint64 number, const char *unit, double fallback) {
-        const auto displayed =
-            field.toDisplay(Quantity{*Decimal::fromThousandths(number * 1000), QString::fromLatin1(unit)});
-        return displayed ? displayed->toDouble() : fallback;
+        const auto sample = sampleOf(
+            field, Quantity{*Decimal::fromThousandths(number * 1000), QString::fromLatin1(unit)}, {});
+        return sample ? sample->number : fallback;
     };
     UsualRange range;
     if (field.key == u"weight")
@@ -71,25 +73,29 @@ UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
         range.maximum = limit(350, "mmHg", range.maximum);
     else if (field.key == u"glucose") // Other numbers are probably in the other unit.
         range = {limit(20, "mg/dL", range.minimum), limit(1000, "mg/dL", range.maximum)};
-    else if (field.isDuration() && tracker.subject() == Subject::Sleep) // 730 may be typed for 7:30.
-        range.maximum = limit(86'400, "s", range.maximum);
+    else if (field.isDuration() && tracker.subject() == Subject::Sleep) // 11:15 may be typed for 23:15.
+        range.maximum = limit(qint64(16) * 3600, "s", range.maximum);
     return range;
 }
 
 /// Returns the measurements that are no likely typing errors. \p earlier is not empty.
-UsualRange measurementRange(const TrackerField &field, TrackerKind kind, const QList<Sample> &earlier)
+UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, const QList<Sample> &earlier)
 {
     const auto [lowest, highest] = std::ranges::minmax(earlier, {}, &Sample::number);
+    UsualRange range = plausibleRange(tracker, field);
+    if (!range.contains(lowest.number) || !range.contains(highest.number)) // Such as the sleep of a baby.
+        range = {};
     if (lowest.number <= 0) // Ratios mean nothing near zero, or on a rating scale.
-        return {};
+        return range;
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
     // of the difference leaves room for real changes.
     const bool isMass = dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight";
     const double factor = isMass ? 1.6 : 5;
-    UsualRange range{.maximum = std::max<double>(highest.number * factor - halfStep, maximumRating)};
-    if (highest.number > maximumRating &&
-        kind != TrackerKind::DailyTotal) // A nap is much shorter than a night.
-        range.minimum = lowest.number / factor + halfStep;
+    range.maximum =
+        std::min(range.maximum, std::max<double>(highest.number * factor - halfStep, maximumRating));
+    // A nap is much shorter than a night.
+    if (highest.number > maximumRating && tracker.aggregationOf(field) != TrackerKind::DailyTotal)
+        range.minimum = std::max(range.minimum, lowest.number / factor + halfStep);
     return range;
 }
 
@@ -211,7 +217,7 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     if (value && !hasEarlier && !plausibleRange(tracker, field).contains(value->number))
         return UnusualValue{.reason = Implausible, .field = field, .value = value->typed};
     if (kind != TrackerKind::Meter) {
-        if (hasEarlier && !measurementRange(field, kind, earlier).contains(value->number))
+        if (hasEarlier && !measurementRange(tracker, field, earlier).contains(value->number))
             return compared(FarFromPreviousValues);
         return {};
     }
@@ -344,6 +350,8 @@ QString UnusualValue::question(const QLocale &locale) const
                  locale.toString(adjacentDate, QLocale::ShortFormat));
     case Reason::InFuture:
         return Plausibility::tr("The date is more than a month in the future. Is it correct?");
+    case Reason::InDistantPast:
+        return Plausibility::tr("The date is more than a century ago. Is it correct?");
     }
     return text.arg(formatQuantity(field, value, locale), formatQuantity(field, adjacentValue, locale));
 }
@@ -364,6 +372,8 @@ std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const Entry
         first = findSwappedPair(tracker, fields, entry, adjacent.earlier.mid(0, maxComparedValues));
     if (!first && adjacent.now && approximateInstant(entry.recordedAt) > *adjacent.now + maxTimeAhead)
         first = UnusualValue{.reason = UnusualValue::Reason::InFuture, .field = fields.first()};
+    if (!first && adjacent.now && entry.recordedAt.date().year() < minUsualYear)
+        first = UnusualValue{.reason = UnusualValue::Reason::InDistantPast, .field = fields.first()};
     return first;
 }
 
@@ -377,7 +387,7 @@ UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const Q
     if (samples.isEmpty())
         return plausibleRange(tracker, field);
     if (kind != TrackerKind::Meter)
-        return measurementRange(field, kind, samples);
+        return measurementRange(tracker, field, samples);
     if (field.canRunBackward)
         return {};
     const double previous = samples.first().number;

@@ -11,7 +11,7 @@ struct AdjacentEntries
 {
     QList<Entry> earlier = {};       ///< includes entries with the same time
     QList<Entry> later = {};         ///< needed only for a meter and for money
-    std::optional<Instant> now = {}; ///< if set, a time in the distant future is unusual
+    std::optional<Instant> now = {}; ///< if set, a time in the distant future or past is unusual
 };
 
 /// A value that the user should confirm. Only the user knows whether the cause is a typing error, a replaced
@@ -26,6 +26,7 @@ struct UnusualValue
         Swapped,
         Implausible, ///< no person has this weight, or sleeps this long
         InFuture,
+        InDistantPast,
         SamePayment ///< a bank row or a recurring entry has this payment already
     };
 

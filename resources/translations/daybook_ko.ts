@@ -2938,6 +2938,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>A payment of %1 is already recorded for %2. Is this another one?</source>
         <translation>%2에 %1 결제가 이미 기록되어 있습니다. 별개의 결제입니까?</translation>
     </message>
+    <message>
+        <source>The date is more than a century ago. Is it correct?</source>
+        <translation>날짜가 100년 넘게 과거입니다. 올바른 날짜입니까?</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>

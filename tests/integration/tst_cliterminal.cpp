@@ -157,6 +157,7 @@ private Q_SLOTS:
         row("old meter as before", "add Gas 3", "y\n\n", 0, "replacedReadings[^}]*:5400,.*values[^}]*:3,");
         row("meter not replaced", "add Gas 3", "no\n", 1, "number.:5400,");
         row("first blood pressure", "add Pressure 1200/80", "n\n", 1, "number.:5400,");
+        row("distant past", "add Gas 5000 --at 1026-03-04", "n\n", 1, "number.:5400,");
         row("note with a dose", "add Pill --note Food", "y\n", 0, "Food.*number.:1[,}]");
         row("note without a slip", "add Smoking --note Resisted", "n\n", 0, "^(?!.*number).*Resisted");
         row("keep a tracker", "tracker delete Gas", "n\n", 1, "number.:5400,");

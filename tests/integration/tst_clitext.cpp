@@ -39,6 +39,14 @@ private Q_SLOTS:
         row("add names a skipped field",
             "tracker add Body --field Fat:% --field Water:%; add Body /55 --at today",
             "Recorded Water 55 % in Body on Wed 2026-03-04 (id #######).\n");
+        row("note counts for a habit", "tracker add W --template count; add W --note Tea --at today; list W",
+            "ID       DATE        COUNT  NOTE\n"
+            "#######  2026-03-04      1  Tea\n");
+        row("note does not count for a habit to avoid",
+            "tracker add S --template avoid; add S 2 --at monday; add S --note Resisted --at today; list S",
+            "ID       DATE        TIMES  NOTE\n"
+            "#######  2026-03-04         Resisted\n"
+            "#######  2026-03-02      2\n");
         row("edit", "add General 1 --at today; edit ID 2",
             "The entry ####### is now 2 in General on Wed 2026-03-04.\n");
         row("edit keeps income",

@@ -444,6 +444,11 @@ private Q_SLOTS:
         row("sleep", "12 1:30", {});
         row("sleep", "730", Implausible);
         row("sleep", "7:30 730", FarFromPreviousValues);
+        row("sleep", "19:30", Implausible);
+        row("sleep", "7:30 19:30", FarFromPreviousValues);
+        row("sleep", "7:30 13:00", {});
+        row("sleep", "17:00 18:00", {});
+        row("blood-pressure", "120/80 420/80", FarFromPreviousValues);
         row("expenses", "3 900", {});
     }
 
