@@ -98,8 +98,11 @@ void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) co
     // A cell editor follows by itself. A QDataWidgetMapper calls this function to move or to revert.
     if (recordEditor && isCellEditor(*editor))
         return;
-    delete recordEditor;
-    recordEditor = new RecordEditor(model->database(), editor);
+    // The mapper also calls it while the RecordEditor is saving, so that editor must not be replaced.
+    if (!recordEditor)
+        recordEditor = new RecordEditor(model->database(), editor);
+    delete recordEditor->findChild<RecordForm *>();
+    recordEditor->setDatabase(model->database());
     recordEditor->setRecord(*record);
     if (!(new RecordForm(recordEditor))->bind(editor, record->collection.fields.at(cell.column()).name)) {
         delete recordEditor;
