@@ -74,7 +74,12 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     firstEdit->setFocus();
 }
 
-SignInDialog::~SignInDialog() = default;
+SignInDialog::~SignInDialog()
+{
+    // ~QDialog() hides the window, which makes the focused field emit editingFinished().
+    for (const auto fields = findChildren<QLineEdit *>(); const QLineEdit *field : fields)
+        field->disconnect(this);
+}
 
 void SignInDialog::showSwitchHint(const QString &username)
 {

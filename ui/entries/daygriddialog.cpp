@@ -140,6 +140,11 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     connect(this, &TrackerDialog::submitted, this, &DayGridDialog::save);
 }
 
+DayGridDialog::~DayGridDialog()
+{
+    m_from->disconnect(this); // It emits editingFinished() when ~QDialog() hides the window.
+}
+
 void DayGridDialog::showDays()
 {
     if (!m_from->value())

@@ -28,6 +28,7 @@ public:
     /// Starts with the two weeks that end on \p today.
     DayGridDialog(const Tracker &tracker, const Calendar &calendar, QDate today, EntryReader readEntries,
                   QWidget *parent = nullptr);
+    ~DayGridDialog() override;
 
     bool hasUnsavedChanges() const { return !m_texts.isEmpty(); }
     void reject() override;

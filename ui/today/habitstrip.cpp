@@ -27,7 +27,9 @@ public:
         m_habit = habit;
         m_color = tracker.color;
         m_mark = CalendarRenderer::markOf(habit, tracker, locale());
-        const QString description = CalendarRenderer::describe(day, habit, tracker, locale());
+        // The day is null until the summary is loaded.
+        const QString description =
+            day.isValid() ? CalendarRenderer::describe(day, habit, tracker, locale()) : tracker.title();
         setAccessibleName(description);
         setAccessibleDescription(tracker.title());
         setToolTip(plainToolTip(description));
