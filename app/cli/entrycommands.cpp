@@ -193,8 +193,7 @@ void warnAboutQuestion(Console &console, const CheckedEntry &entry, const Record
         u"To correct it, run 'daybook-cli edit %1 VALUE'. To keep it, run 'daybook-cli edit %1 --confirm'."_s;
     if (question->reason == UnusualValue::Reason::SamePayment)
         advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
-    else if (question->reason == UnusualValue::Reason::InFuture ||
-             question->reason == UnusualValue::Reason::InDistantPast)
+    else if (question->isAboutDate())
         advice = u"To correct it, run 'daybook-cli edit %1 --at DATE'."_s;
     else if (mayBeReplacedMeter(*question))
         advice += " For a replaced meter, add its last reading with --old-meter."_L1;

@@ -39,6 +39,7 @@ struct UnusualValue
     QDate adjacentDate = {}; ///< of the other entry, for SamePayment
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
+    bool isAboutDate() const { return reason == Reason::InFuture || reason == Reason::InDistantPast; }
     /// Returns the translated question with which the window, the command line and the import ask the user.
     QString question(const QLocale &locale) const;
 

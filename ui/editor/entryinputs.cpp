@@ -797,6 +797,8 @@ void EntryInputs::ask(const UnusualValue &question)
     });
     // A question about a payment names the spending field, even if the amount is income.
     QWidget *edit = (bound->input->isHidden() ? firstShownInput() : bound->input)->editor();
+    if (question.isAboutDate())
+        edit = m_inputs.value(u"time"_s, edit);
     const QString saveText = tr("Save Anyway");
     const std::pair answered(question, texts());
     if (!mayBeReplacement) // Submitting the same input again confirms it.

@@ -38,11 +38,12 @@ struct FixedLookup final : EntryLookup
         QList<Entry> entries = others;
         for (const QByteArray &value : values)
             entries.emplaceBack().fields.setValue(u"value"_s, Quantity(number(value), {}));
-        return {entries, {}};
+        return {entries, {}, now};
     }
 
     QByteArrayList values;
     QList<Entry> others;
+    std::optional<Instant> now;
 };
 
 class TestEntryForm : public QObject
@@ -313,6 +314,23 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         QCOMPARE(m_saved.size(), 1);
         QVERIFY(saved().isConfirmed);
+    }
+
+    void questionAboutDateFocusesDate()
+    {
+        m_lookup.now = m_clock.now();
+        auto *time = m_form->findChild<DateTimeEdit *>();
+        for (const QString &date : {u"1/4/1026"_s, u"1/4/2126"_s}) {
+            m_saved.clear();
+            m_form->clear();
+            value()->setFocus();
+            value()->setText(u"1"_s);
+            time->setText(date);
+            press(Qt::Key_Return);
+            QVERIFY(m_saved.isEmpty() && time->hasFocus());
+            press(Qt::Key_Return);
+            QCOMPARE(saved().recordedAt.date(), QDate::fromString(date, u"M/d/yyyy"_s));
+        }
     }
 
     void asksAboutPaymentThatIsRecorded()
