@@ -18,6 +18,22 @@ from phone import Phone
 WIDTH, HEIGHT = 360, 740
 
 
+def start_chromedriver():
+    """Returns the process and its port."""
+    # The driver picks a port that is free for IPv6, and exits if another test uses that port for IPv4.
+    for _ in range(10):
+        process = subprocess.Popen(['chromedriver', '--port=0'], stdout=subprocess.PIPE, text=True, start_new_session=True)
+        output = ''
+        for line in process.stdout:
+            if 'successfully' in line:
+                return process, line.split()[-1].rstrip('.')
+            output += line
+        process.communicate()
+        if 'port not available' not in output:
+            break
+    raise RuntimeError(f'chromedriver has exited: {output}')
+
+
 class ChromiumPhone(Phone):
     """Only loopback hosts and insecure.test resolve."""
 
@@ -26,8 +42,7 @@ class ChromiumPhone(Phone):
         self.start()
 
     def start(self):
-        self.process = subprocess.Popen(['chromedriver', '--port=0'], stdout=subprocess.PIPE, text=True, start_new_session=True)
-        port = next(line for line in self.process.stdout if 'successfully' in line).split()[-1].rstrip('.')
+        self.process, port = start_chromedriver()
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which('chromium')
         options.arguments.extend([
