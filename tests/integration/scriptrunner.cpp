@@ -70,10 +70,14 @@ bool ScriptRunner::runLine(const QString &line)
         m_second.setClockOffset(offset);
         return noon.isValid();
     }
-    return runCommand(head, tail.section(u" => "_s, 0, 0), tail.section(u" => "_s, 1));
+    static const QRegularExpression commandHead(u"^([AB]+)(?: exits (\\d+))?$"_s);
+    const QRegularExpressionMatch match = commandHead.match(head);
+    return match.hasMatch() && runCommand(match.captured(1), tail.section(u" => "_s, 0, 0),
+                                          match.captured(2).toInt(), tail.section(u" => "_s, 1));
 }
 
-bool ScriptRunner::runCommand(const QString &deviceNames, const QString &command, const QString &pattern)
+bool ScriptRunner::runCommand(const QString &deviceNames, const QString &command, int exitCode,
+                              const QString &pattern)
 {
     // Qt has its own locale data, but newer versions print a notice if the C library lacks the locale.
     static const QRegularExpression localeNotice(u"^Detected locale .*? for more information. ?"_s);
@@ -82,7 +86,7 @@ bool ScriptRunner::runCommand(const QString &deviceNames, const QString &command
         const QString output =
             QString::fromUtf8(result.errorOutput + result.output).simplified().remove(localeNotice);
         m_lastOutput = u"%1 exits with %2: %3"_s.arg(name).arg(result.exitCode).arg(output).toUtf8();
-        return pattern.isEmpty() ? result.exitCode == 0 : output.contains(QRegularExpression(pattern));
+        return result.exitCode == exitCode && output.contains(QRegularExpression(pattern));
     });
 }
 

@@ -12,7 +12,8 @@ namespace daybook {
 /// | Line | Effect |
 /// | --- | --- |
 /// | `A: COMMAND` | Runs a command, which must succeed. `AB:` runs it on both devices. |
-/// | `A: COMMAND => PATTERN` | Requires matching output instead, with white space reduced to single spaces. |
+/// | `A: COMMAND => PATTERN` | Also requires matching output, with white space reduced to single spaces. |
+/// | `A exits 2: COMMAND => PATTERN` | Requires that exit status instead of success. A crash always fails. |
 /// | `sync` | Syncs both devices without a conflict. |
 /// | `sign in B` | Signs in a device. |
 /// | `file NAME: TEXT` | Writes FOLDER/NAME. A vertical bar is a line break. |
@@ -31,11 +32,12 @@ public:
     /// Runs the lines of \p script until one fails. \returns a description of the failure, or empty text.
     QByteArray run(const QString &script);
     QString dataFolder() const { return m_system.client.dataFolder(); } ///< of the device A
+    Installation &device(QChar name) { return name == u'A' ? m_system.client : m_second; }
 
 private:
-    Installation &device(QChar name) { return name == u'A' ? m_system.client : m_second; }
     bool runLine(const QString &line);
-    bool runCommand(const QString &deviceNames, const QString &command, const QString &pattern = {});
+    bool runCommand(const QString &deviceNames, const QString &command, int exitCode = 0,
+                    const QString &pattern = {});
     QStringList expandArguments(const Installation &installation, const QString &command);
     bool postReading(const QString &trackerName, const QString &number);
     bool replaceServer();

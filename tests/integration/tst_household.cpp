@@ -39,9 +39,9 @@ private Q_SLOTS:
             B: adopt
             sync
             AB: list --plain => ^synced \S+ 71 \S+ Weight( \(2\))?$
-            A: add "Weight (2)" 72 => Several trackers
-            A: import FOLDER/any.csv --tracker Weight => Several trackers
-            AB: add Weight 72 => Several trackers are named 'Weight'.* [-0-9a-f]{36} for Weight; [-0-9a-f]{36} for Weight \(2\))x");
+            A exits 2: add "Weight (2)" 72 => Several trackers
+            A exits 2: import FOLDER/any.csv --tracker Weight => Several trackers
+            AB exits 2: add Weight 72 => Several trackers are named 'Weight'.* [-0-9a-f]{36} for Weight; [-0-9a-f]{36} for Weight \(2\))x");
         row("fields in another order", R"(
             sign in B
             A: tracker add Power --field Day:kWh --field Night:kWh
@@ -68,11 +68,11 @@ private Q_SLOTS:
             A: tracker add Weight --field Weight:kg:1
             A: add Weight 80
             A: tracker edit Weight --field Weight:lb
-            A: add Weight 176 => must name the unit, as in '176 lb'
-            A: tracker edit Weight --goal 170 => must name the unit
+            A exits 2: add Weight 176 => must name the unit, as in '176 lb'
+            A exits 2: tracker edit Weight --goal 170 => must name the unit
             A: add Weight 176.4lb
             A: add Weight 80 --unit kg
-            A: add Weight 80 --unit cm => Check --unit
+            A exits 2: add Weight 80 --unit cm => Check --unit
             A: list --plain => ^(\S+ \S+ 176.4 lb \S+ Weight ?){3}$)");
         row("currencies are never added", R"(
             A: tracker add Expenses --kind amount --field Amount:USD
@@ -82,8 +82,8 @@ private Q_SLOTS:
             sign in B
             B: adopt
             sync
-            B: tracker merge Ausgaben Expenses => cannot become
-            B: tracker edit Expenses --field Amount:€ => cannot be converted
+            B exits 2: tracker merge Ausgaben Expenses => cannot become
+            B exits 2: tracker edit Expenses --field Amount:€ => cannot be converted
             AB: stats Expenses --json => "exactTotal": "5")");
         row("an export in another unit keeps its unit", R"(
             A: tracker add Weight --field Value:kg:1
@@ -103,7 +103,7 @@ private Q_SLOTS:
             B: tracker add Weight --field Weight:lb
             B: add Weight 160 --at 2026-01-02
             B: export FOLDER/pounds.csv
-            A: import FOLDER/pounds.csv --tracker Height --json => "added": 0
+            A exits 2: import FOLDER/pounds.csv --tracker Height --json => "added": 0
             A: import FOLDER/pounds.csv --tracker Weight
             A: list --plain => ^\S+ 2026-01-02 72.6 \S+ Weight$)");
         row("both devices choose the first unit", R"(
@@ -115,21 +115,21 @@ private Q_SLOTS:
             B: tracker edit Body --field Value:lb
             B: add Body 176 --at 2026-01-02
             A: sync
-            B: sync => conflicts: 1
+            B exits 4: sync => conflicts: 1
             B: resolve --all --keep theirs
             sync
             AB: list --json => "number": 176, "unit": "lb".*"number": 80, "unit": "kg")");
         row("a mistyped name creates no tracker", R"(
             A: tracker add Weight --template weight
-            A: add Wieght 72.4 => Did you mean 'Weight'.* tracker add
+            A exits 1: add Wieght 72.4 => Did you mean 'Weight'.* tracker add
             A: add Weight 72.5
-            A: edit NEWEST --tracker Wieght => Did you mean 'Weight'
+            A exits 1: edit NEWEST --tracker Wieght => Did you mean 'Weight'
             A: list --plain => ^\S+ \S+ 72.5 \S+ Weight$
             A: tracker list => ^(?!.*Wieght)Weight)");
         row("an unlikely value is saved, and an impossible one is not", R"(
             A: tracker add Weight --template weight
             A: tracker add Mood --template mood
-            A: add Mood 7 => from 1 to 5
+            A exits 1: add Mood 7 => from 1 to 5
             A: add Weight 728 --json => ^(?!.*"confirmed").*warning.*728.0 kg is an unlikely value
             A: edit NEWEST --confirm --json => ^\{ "clientEntryId".*"confirmed": true
             A: edit SAME 729 --json => ^(?!.*"confirmed").*warning
@@ -137,14 +137,14 @@ private Q_SLOTS:
         row("a unit that cannot be converted needs a choice", R"(
             A: tracker add Water --kind amount --target 8..
             A: add Water 2 --at 2026-01-01
-            A: tracker edit Water --field Value:cups => 1 entry cannot be converted.* correct-unit.* --keep-entries
-            A: tracker correct-unit Water cups => Nothing was corrected.* --targets correct
+            A exits 2: tracker edit Water --field Value:cups => 1 entry cannot be converted.* correct-unit.* --keep-entries
+            A exits 2: tracker correct-unit Water cups => Nothing was corrected.* --targets correct
             A: tracker correct-unit Water cups --targets correct => ^Corrected 1 entry from '' to 'cups'
             A: tracker edit Water --field Value:glasses --keep-entries
             A: add Water 3glasses --at 2026-01-02
             A: list --plain => 3 glasses .* 2 cups
             A: stats Water --json => "exactTotal": "3"
-            A: tracker correct-unit Water mugs => --old-unit 'cups' \(1 entry\), --old-unit 'glasses' \(1 entry\)
+            A exits 2: tracker correct-unit Water mugs => --old-unit 'cups' \(1 entry\), --old-unit 'glasses' \(1 entry\)
             A: tracker correct-unit Water glasses --targets keep
             A: stats Water --json => "exactTotal": "5"
             A: tracker list => target=8 cups)");
@@ -161,7 +161,7 @@ private Q_SLOTS:
             A: sync
             sensor Weight: 176
             A: sync
-            A: tracker correct-unit Weight lb --entry NEWEST => Nothing was corrected.* Scale.* --sensors correct
+            A exits 2: tracker correct-unit Weight lb --entry NEWEST => Nothing was corrected.* Scale.* --sensors correct
             A: tracker correct-unit Weight lb --entry SAME --sensors correct => Corrected 1 entry.* sensors: 1
             A: sync
             sensor Weight: 176
@@ -170,8 +170,8 @@ private Q_SLOTS:
         row("a merge asks about contradicting settings", R"(
             A: tracker add Old --template weight --reminder 07:00 --goal 70
             A: tracker add New --template weight --reminder 08:00
-            A: tracker merge Old New => Nothing was merged.* --keep reminder=target 08:00.* --keep reminder=source 07:00
-            A: tracker merge Old New --keep reminder=both => Nothing was merged
+            A exits 2: tracker merge Old New => Nothing was merged.* --keep reminder=target 08:00.* --keep reminder=source 07:00
+            A exits 2: tracker merge Old New --keep reminder=both => Nothing was merged
             A: tracker merge Old New --keep reminder=source
             A: tracker list => ^New measurement \S+ reminder=07:00 .* goal=70.0$)");
         row("an offline device sets a reminder on a merged tracker", R"(
@@ -204,7 +204,7 @@ private Q_SLOTS:
         row("ratings keep their scale", R"(
             A: tracker add Mood --field Mood::rating=Bad,OK,Good --field Run::check --target Run=3.. --per week
             A: add Mood Good
-            A: tracker edit Mood --field Mood::rating=Awful,Bad,OK,Good,Great => add a new field
+            A exits 2: tracker edit Mood --field Mood::rating=Awful,Bad,OK,Good,Great => add a new field
             A: tracker edit Mood --field Mood::rating=Low,OK,High
             A: list --plain => 3 High)");
         row("the server loses a confirmed edit", R"(
@@ -217,7 +217,7 @@ private Q_SLOTS:
             B: adopt --yes
             B: sync
             A: adopt --yes
-            A: sync => conflicts: 2
+            A exits 4: sync => conflicts: 2
             A: resolve --all --keep mine
             sync
             AB: tracker list --json => "defaultValue": 2.*"min": 8.*"09:00")");
@@ -294,19 +294,19 @@ private Q_SLOTS:
             file 2.csv: Date,Mood,Pain|03/04/2026,2,0
             file 3.csv: Date,Mood,Pain|03/05/2026,3,1
             file 4.csv: Date,Mood,Pain|15/03/2026,4,0
-            A: import FOLDER/1.csv --accept => ambiguous.* --dates month-first
-            A: import FOLDER/1.csv --dates month-first --tracker Mom => add --accept
+            A exits 2: import FOLDER/1.csv --accept => ambiguous.* --dates month-first
+            A exits 2: import FOLDER/1.csv --dates month-first --tracker Mom => add --accept
             A: list --json => "entries": \[ \]
             A: import FOLDER/1.csv --dates month-first --tracker Mom --accept
             sync
             B: import FOLDER/2.csv --tracker Mom
-            B: import FOLDER/3.csv --tracker Mom => does not describe .* --role 3=value
-            B: import FOLDER/3.csv --tracker Mom --role 3=value => add --accept.* new field Pain
-            B: import FOLDER/4.csv --tracker Mom => add --accept
-            B: import FOLDER/2.csv --tracker Dad --accept => ambiguous
-            B: import FOLDER/2.csv --tracker Dad --dates month-first => add --accept
+            B exits 2: import FOLDER/3.csv --tracker Mom => does not describe .* --role 3=value
+            B exits 2: import FOLDER/3.csv --tracker Mom --role 3=value => add --accept.* new field Pain
+            B exits 2: import FOLDER/4.csv --tracker Mom => add --accept
+            B exits 2: import FOLDER/2.csv --tracker Dad --accept => ambiguous
+            B exits 2: import FOLDER/2.csv --tracker Dad --dates month-first => add --accept
             B: import FOLDER/2.csv --tracker Dad --dates month-first --accept
-            B: import FOLDER/3.csv --accept => Several trackers have received .* --tracker Mom
+            B exits 2: import FOLDER/3.csv --accept => Several trackers have received .* --tracker Mom
             B: list Mom --plain => ^\S+ 2026-03-04 2 \S+ Mom \S+ 2026-03-02 1 \S+ Mom$)");
         row("a given profile needs no confirmation", R"(
             file 1.csv: Date,Mass|2026-02-14,160
@@ -314,8 +314,8 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --unit 2=lb --dry-run --save-profile FOLDER/profile.json
             B: import FOLDER/1.csv --profile FOLDER/profile.json
             B: tracker list => Mass \(lb\)
-            B: import FOLDER/2.csv --profile FOLDER/profile.json --accept => does not describe.* --role 3=ignore
-            B: import FOLDER/2.csv --profile FOLDER/1.csv => profile is invalid)");
+            B exits 2: import FOLDER/2.csv --profile FOLDER/profile.json --accept => does not describe.* --role 3=ignore
+            B exits 2: import FOLDER/2.csv --profile FOLDER/1.csv => profile is invalid)");
         row("undo removes only what the file has added", R"(
             A: import SAMPLES/calf.csv --tracker Calf --accept
             A: import SAMPLES/neck.csv --tracker Neck --accept => added: 3,
@@ -325,7 +325,7 @@ private Q_SLOTS:
             A: import SAMPLES/again-longer.csv --accept => added: 1,
             A: import SAMPLES/again-longer.csv --undo => Deleted 1 entry
             A: import SAMPLES/again-longer.csv => added: 1,
-            A: import SAMPLES/again-first.csv --tracker Other --accept => already has many)");
+            A exits 2: import SAMPLES/again-first.csv --tracker Other --accept => already has many)");
         row("longer exports", R"(
             A: import SAMPLES/sleep-first.csv --accept
             A: import SAMPLES/sleep-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
@@ -336,37 +336,37 @@ private Q_SLOTS:
             B: list Amount --plain => 03-15 53.15 .* -6.20 .* -40.75 .* -12.40)");
         row("values without a unit", R"(
             A: import SAMPLES/weight-kg.csv --accept
-            A: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
+            A exits 2: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
             A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb --role 3=value
             A: list --plain => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
         row("ratings of another scale", R"(
             file 1.csv: Date,Mood|2026-02-14,4|2026-02-15,7|2026-02-16,9
             AB: tracker add Mood --template mood
-            A: import FOLDER/1.csv --tracker Mood --accept => rating 7,.* from 1 to 5.* Nothing was imported. Add --map 'Mood=Mood 2'
+            A exits 2: import FOLDER/1.csv --tracker Mood --accept => rating 7,.* from 1 to 5.* Nothing was imported. Add --map 'Mood=Mood 2'
             A: list --json => "entries": \[ ?\]
             A: import FOLDER/1.csv --tracker Mood --accept --map "Mood=Mood 2" => added: 3,
-            B: import FOLDER/1.csv --tracker Mood --accept --set allow=off-scale => added: 1, changed: 0, duplicates: 0, invalid: 2)");
+            B exits 4: import FOLDER/1.csv --tracker Mood --accept --set allow=off-scale => added: 1, changed: 0, duplicates: 0, invalid: 2)");
         row("an ambiguous currency is asked about once", R"(
             file 1.csv: Date,Amount|2026-02-14,-$5
             file 2.csv: Date,Amount|2026-02-15,-$7
             file 3.csv: Date,Amount|2026-02-16,-9 USD
-            A: import FOLDER/1.csv --accept => Add --unit 2=USD .* --unit 2=CAD
+            A exits 2: import FOLDER/1.csv --accept => Add --unit 2=USD .* --unit 2=CAD
             A: import FOLDER/1.csv --accept --unit 2=CAD
             A: import FOLDER/2.csv
-            A: import FOLDER/3.csv --tracker Amount --accept => do not match
+            A exits 2: import FOLDER/3.csv --tracker Amount --accept => do not match
             A: export - => ,-5,CAD,.*,-7,CAD,)");
         row("a saved profile does not repeat a corrected unit", R"(
             file 1.csv: Date,Mass|2026-02-14,176
             file 2.csv: Date,Mass|2026-02-15,175
             A: import FOLDER/1.csv --unit 2=kg --accept
             A: tracker correct-unit Mass lb
-            A: import FOLDER/2.csv --accept => Add --unit 2=lb .* --unit 2=kg
+            A exits 2: import FOLDER/2.csv --accept => Add --unit 2=lb .* --unit 2=kg
             A: import FOLDER/2.csv --accept --unit 2=lb
             A: export - => ,176,lb,.*,175,lb,
             B: import FOLDER/1.csv --unit 2=USD --accept
             B: tracker correct-unit Mass EUR
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 1,
-            B: import FOLDER/2.csv => add --accept
+            B exits 2: import FOLDER/2.csv => add --accept
             B: import FOLDER/2.csv --accept
             B: export - => ,176,EUR,.*,175,EUR,)");
         row("signs", R"(
@@ -376,7 +376,7 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --tracker Expenses --accept
             A: list --plain => 2026-02-14 5.00
             B: import FOLDER/bank.csv --tracker Bank --accept
-            B: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --set signs=reverse
+            B exits 2: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --set signs=reverse
             B: import FOLDER/card.csv --tracker Bank --accept --set signs=reverse
             B: list --plain => 2026-02-15 -7 )");
         row("typed entries and corrected rows", R"(
@@ -385,7 +385,7 @@ private Q_SLOTS:
             A: tracker add Weight
             A: add Weight 70 --at 2026-02-14T07:12
             A: import FOLDER/1.csv --accept => added: 2, changed: 0, duplicates: 1,
-            A: import FOLDER/2.csv --accept => resemble an existing entry: 2
+            A exits 2: import FOLDER/2.csv --accept => resemble an existing entry: 2
             A: import FOLDER/2.csv --similar update => added: 0, changed: 2, duplicates: 1,
             A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
             A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
@@ -396,15 +396,15 @@ private Q_SLOTS:
             file 1.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-80|2026-03-02,Kiosk,-1
             file 2.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-800|2026-03-02,Pharmacy,-17
             A: import FOLDER/1.csv --accept
-            A: import FOLDER/2.csv => Rent.*resemble an existing entry: 1\.
+            A exits 2: import FOLDER/2.csv => Rent.*resemble an existing entry: 1\.
             A: import FOLDER/2.csv --similar update => added: 1, changed: 1, duplicates: 1,)");
         row("one header for two banks or accounts", R"(
             file 1.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-01;Fee;-5
             file 2.csv: Account;DE22 2222||Date;Payee;Amount|2026-03-01;Fee;-5
             file 3.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-02;Tea;2|2026-03-03;Bus;3|2026-03-04;Cake;4
             A: import FOLDER/1.csv --accept
-            A: import FOLDER/2.csv => resemble
-            A: import FOLDER/3.csv => Add --set signs=reverse)");
+            A exits 2: import FOLDER/2.csv => resemble
+            A exits 2: import FOLDER/3.csv => Add --set signs=reverse)");
         row("each sheet keeps its profile", R"x(
             A: import SAMPLES/sheets-with-one-header.ods --set scale=2.2=10 --accept => added: 4,
             A: import SAMPLES/sheets-with-one-header.ods => added: 0, changed: 0, duplicates: 4,
@@ -427,7 +427,7 @@ private Q_SLOTS:
             A: add Expenses 22 --at 2026-01-02T09:00:02.500Z
             A: export FOLDER/sheet.csv --spreadsheet
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 2,
-            A: import FOLDER/sheet.csv --tracker Other --accept => already has many
+            A exits 2: import FOLDER/sheet.csv --tracker Other --accept => already has many
             B: import FOLDER/sheet.csv --accept => added: 2,
             B: list Expenses --plain => ^\S+ \S+ 22.00 .* 11.00
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
@@ -436,7 +436,7 @@ private Q_SLOTS:
             A: tracker add Steps
             A: add Steps 11 --at 2026-01-01T17:00:00+09:00
             A: add Steps 22 --at 2026-01-02T17:00:00+09:00
-            A: import FOLDER/1.csv --tracker Other --accept => already has many)");
+            A exits 2: import FOLDER/1.csv --tracker Other --accept => already has many)");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
             A: tracker add Cash --template money
@@ -470,13 +470,13 @@ private Q_SLOTS:
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5
             file 3.csv: Date,Payee,Amount|2026-02-14,Tea,-5
             A: import FOLDER/1.csv --accept => added: 2,
-            A: import FOLDER/2.csv --accept => resemble
-            A: import FOLDER/3.csv --accept => resemble)");
+            A exits 2: import FOLDER/2.csv --accept => resemble
+            A exits 2: import FOLDER/3.csv --accept => resemble)");
         row("a source id identifies a corrected row", R"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>-20<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260216<TRNAMT>-23<FITID>7</STMTTRN></OFX>
             AB: import FOLDER/1.ofx
-            AB: import FOLDER/2.ofx => resemble
+            AB exits 2: import FOLDER/2.ofx => resemble
             A: import FOLDER/2.ofx --similar update
             A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
             A: list --plain => ^\S+ 2026-02-16 -23.00 \S+ Amount$
@@ -488,7 +488,7 @@ private Q_SLOTS:
             A: import SAMPLES/pressure-and-lone-pulse.csv --tracker One --accept
             B: import FOLDER/part.csv --tracker Two --accept
             sync
-            A: tracker merge One Two => have 2 entries with the same content.* --duplicates remove
+            A exits 2: tracker merge One Two => have 2 entries with the same content.* --duplicates remove
             A: tracker merge One Two --duplicates remove
             B: tracker merge Two One --duplicates remove
             sync
@@ -509,7 +509,7 @@ private Q_SLOTS:
             A: sync
             A: import SAMPLES/again-first.csv --undo => Deleted 3 entries
             A: sync
-            B: sync => conflicts: 3
+            B exits 4: sync => conflicts: 3
             B: resolve --all --keep mine
             sync
             AB: list --plain => Cinema.*Kiosk.*Bakery)");
@@ -533,7 +533,7 @@ private Q_SLOTS:
             A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01
             A: due add --all
             A: edit NEWEST %1
-            A: import FOLDER/rent.csv --tracker Home --accept => pair 1: .*Landlord.* Nothing was imported
+            A exits 2: import FOLDER/rent.csv --tracker Home --accept => pair 1: .*Landlord.* Nothing was imported
             A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm => added: 0, changed: 1,
             A: stats Home --json => "spending": 900,
             A: due list => ^$)"_s.arg(QLatin1StringView(edit)));
@@ -549,7 +549,7 @@ private Q_SLOTS:
             A: due add --all
             A: sync
             B: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
-            B: sync => conflict
+            B exits 4: sync => conflict
             AB: stats Home --json => "spending": 900,)"_s);
         row("one device types the rent while another imports it", uR"(
             sign in B
@@ -593,7 +593,7 @@ private Q_SLOTS:
             A: add Home 3 --at 2026-02-02
             A: add Home 3 --at 2026-02-03
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs keep-both --dry-run => added: 2, changed: 0,
-            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=3 => has no pair 3
+            A exits 2: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=3 => has no pair 3
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=2 => added: 1, changed: 1,
             A: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,)"_s);
         row("undo reverts a pair, and keeps a later edit", uR"(
@@ -602,12 +602,12 @@ private Q_SLOTS:
             A: edit NEWEST --note "My landlord"
             A: import FOLDER/rent.csv --undo => Deleted 0 entries. Reverted 1 entry.
             A: list --plain => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
-            A: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
+            A exits 2: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
         row("the same statement arrives in another format", uR"(
             file rent.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260203<TRNAMT>-900<FITID>7</STMTTRN></OFX>
             A: add Home 900 --at 2026-01-30 --note Rent
             A: import FOLDER/rent.ofx --tracker Home --pairs confirm => added: 0, changed: 1,
-            A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse => already has .*Rent
+            A exits 2: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse => already has .*Rent
             A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --similar update
             A: list --plain => ^\S+ 2026-01-30 900.00 \S+ Home Rent$)"_s);
         row("two offline devices import a row, and one pairs it", uR"(
@@ -692,7 +692,7 @@ private Q_SLOTS:
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2026-03-01
-            A: due add Rent => 2 items are due
+            A exits 2: due add Rent => 2 items are due
             A: due add Rent --period 2026-02
             A: edit NEWEST 850 --at 2026-01-05 --note Flat
             B: due skip Rent --period 2026-03
@@ -731,7 +731,7 @@ private Q_SLOTS:
         row("a short statement raises the question of its signs", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
             A: tracker add Home --template money
-            A: import FOLDER/bank.csv --tracker Home --accept => Which sign does spending have
+            A exits 2: import FOLDER/bank.csv --tracker Home --accept => Which sign does spending have
             A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --set received=income
             A: list --plain => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import settles a period, even before it is due", R"(
@@ -741,7 +741,7 @@ private Q_SLOTS:
             A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             today is 2026-01-31
-            A: import FOLDER/bank.csv --tracker Home --accept => pair 1: .* due item .* pair 3: .* Add --pairs confirm
+            A exits 2: import FOLDER/bank.csv --tracker Home --accept => pair 1: .* due item .* pair 3: .* Add --pairs confirm
             A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
             sync
@@ -758,8 +758,8 @@ private Q_SLOTS:
             file 2.csv: Date,Payee,Amount|2026-02-02,Landlord,-900|2026-02-10,Shop,-50|2026-02-24,Work 02/26,3100
             A: tracker add Home --template money
             sync
-            AB: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --set income=work\b
-            AB: import FOLDER/1.csv --tracker Home --accept --set income=work => --set refund=workwear
+            AB exits 2: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --set income=work\b
+            AB exits 2: import FOLDER/1.csv --tracker Home --accept --set income=work => --set refund=workwear
             A: import FOLDER/1.csv --tracker Home --accept --set income=work --set refund=workwear
             B: import FOLDER/1.csv --tracker Home --accept --set income=Work --set received=refund
             sync
@@ -856,7 +856,7 @@ private Q_SLOTS:
             A: due add Rent
             B: due add Rent 870
             A: sync
-            B: sync => conflicts: 1
+            B exits 4: sync => conflicts: 1
             B: resolve --all --keep mine
             sync
             AB: list --plain => ^synced 2026-02-01 870.00 \S+ Home Rent$)");
@@ -872,7 +872,7 @@ private Q_SLOTS:
             B: recurring edit Rent 980
             today is 2026-02-01
             A: sync
-            B: sync => conflicts: 1
+            B exits 4: sync => conflicts: 1
             B: resolve --all --keep %1
             sync
             AB: due add --all
@@ -961,7 +961,7 @@ private Q_SLOTS:
             A: add Home 900 --at 2026-02-02 --label Housing
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all => due use.* Added 1 entry: .* Left out: .* 2026-02-01 2026-02 .* similar entry: 900.00 € in Home on Mon 2026-02-02
-            A: due add Rent --json => DUE_QUESTION.* "added": 0
+            A exits 2: due add Rent --json => DUE_QUESTION.* "added": 0
             A: due use Rent
             A: due list => ^$
             A: stats Home --from 2026-02-01 --json => "spending": 900,)");
@@ -1013,12 +1013,12 @@ private Q_SLOTS:
         row("another price or height is a change or a correction", R"(
             A: tracker add Power --template electricity
             A: tracker price Power 0.30 => price=0.3 EUR/kWh .* from the beginning$
-            A: tracker price Power 0.31 => --from DATE.* --correct
+            A exits 2: tracker price Power 0.31 => --from DATE.* --correct
             A: tracker price Power 0.40 --from 2026-02-01
             A: tracker price Power 0.41 --correct
             A: tracker price Power 0.31 --correct --from 2026-01-10 => \) price=0.31 [^.]* beginning price=0.41 [^.]* 2026-02-01$
             A: tracker add Body --template weight --height 1.4
-            A: tracker edit Body --formula Height=1.5 => --from DATE.* --correct
+            A exits 2: tracker edit Body --formula Height=1.5 => --from DATE.* --correct
             A: tracker edit Body --formula Height=1.5 --correct
             A: tracker edit Body --formula Height=1.6 --from 2026-03-01 => = 160 150 cm from the beginning 160 cm from 2026-03-01)");
         row("the cost of electricity", R"(
@@ -1035,7 +1035,7 @@ private Q_SLOTS:
             AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00\D* \(for this period\)$)");
         row("calculated fields", R"(
             sign in B
-            A: tracker add Body --template weight --height 17 => not a height
+            A exits 2: tracker add Body --template weight --height 17 => not a height
             A: tracker add Body --template weight --height 1.80
             A: add Body 72
             A: tracker add Car --kind amount --field Fuel:L --field Distance:km --formula Economy=Fuel/Distance*100
@@ -1049,9 +1049,9 @@ private Q_SLOTS:
             AB: stats Car --to 2026-01-31 => Economy.* overall( \(partial\))? 2 6\.67 6\.00 10\.00
             AB: stats Car --from 2026-02-01 => Economy.* overall( \(partial\))? 0 -
             A: stats Car => Economy.* overall( \(partial\))? 2 10\.00
-            A: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field
-            A: tracker edit Car --formula Odd=Odd+1 => refers to itself
-            A: tracker edit Car --formula Odd=(Fuel => parentheses)");
+            A exits 1: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field
+            A exits 2: tracker edit Car --formula Odd=Odd+1 => refers to itself
+            A exits 2: tracker edit Car --formula Odd=(Fuel => parentheses)");
         row("sleep and mood", R"(
             file sleep.csv: Date,Hours|2026-03-01,7|2026-03-02,6|2026-03-03,8|2026-03-04,7|2026-03-05,5|2026-03-06,9|2026-03-07,6|2026-03-08,7|2026-03-09,8|2026-03-10,5|2026-03-11,6|2026-03-12,8|2026-03-13,7|2026-03-14,9|2026-03-15,4|2026-03-16,7|2026-03-20,3
             file mood.csv: Date,Score|2026-03-01,3|2026-03-02,2|2026-03-03,4|2026-03-04,4|2026-03-05,2|2026-03-06,5|2026-03-07,3|2026-03-08,3|2026-03-09,3|2026-03-10,1|2026-03-11,3|2026-03-12,5|2026-03-13,2|2026-03-14,4|2026-03-15,2|2026-03-16,4
@@ -1072,11 +1072,11 @@ private Q_SLOTS:
             B: tracker edit Home --budget Fun=40
             sync
             AB: stats Home --from 2026-02-25 --to 2026-03-24 => Food [^(]*60\.00[^(]* of [^(]*100\.00[^(]*\([^(]*40\.00[^(]* left\) Fun [^(]* of [^(]*40\.00
-            A: tracker edit Home --budget Food=0 => not positive
-            A: tracker edit Home --budget 300 => a label and an amount
-            A: tracker add Steps --kind amount --budget Food=5 => Only a tracker for money
+            A exits 2: tracker edit Home --budget Food=0 => not positive
+            A exits 2: tracker edit Home --budget 300 => a label and an amount
+            A exits 2: tracker add Steps --kind amount --budget Food=5 => Only a tracker for money
             A: tracker add Other --template money --field Amount:EUR --budget FOOD=150
-            A: tracker merge Other Home => Budget for .FOOD. --keep budget:amount:food=target
+            A exits 2: tracker merge Other Home => Budget for .FOOD. --keep budget:amount:food=target
             A: tracker merge Other Home --keep budget:amount:food=source
             sync
             AB: stats Home --from 2026-02-25 --to 2026-03-24 --json => "left": 90, "limit": 150, "spent": 60\s)x");

@@ -19,8 +19,8 @@ private Q_SLOTS:
             file 2.csv: Date,Score,Asleep (min),Awake (min)|2026-02-16,90,495,22
             B: tracker add Sleep --template sleep
             B: add Sleep 7:00 --at 2026-02-01
-            B: import FOLDER/1.csv --tracker Sleep --accept => Which column .*Nothing was imported. Add --field Duration=3
-            B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=2 => too large for hours
+            B exits 2: import FOLDER/1.csv --tracker Sleep --accept => Which column .*Nothing was imported. Add --field Duration=3
+            B exits 2: import FOLDER/1.csv --tracker Sleep --accept --field Duration=2 => too large for hours
             B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=3
             B: import FOLDER/2.csv
             B: export - --spreadsheet => Tracker,Duration,Note \S+,7:00, \S+,7:30, \S+,6:15, \S+,8:15,$)x");
@@ -34,7 +34,7 @@ private Q_SLOTS:
         row("a night from its bedtime and its end", R"x(
             file 1.csv: Date,Bed,Wake|2026-02-03,23:10,06:40|2026-02-04,00:30,07:00
             file 2.csv: Date,Bed,Wake|2026-02-04,00:30,07:00|2026-02-05,22:00,06:15
-            B: import FOLDER/1.csv --template sleep --accept => Nothing was imported.*--field Duration=2-3
+            B exits 2: import FOLDER/1.csv --template sleep --accept => Nothing was imported.*--field Duration=2-3
             B: import FOLDER/1.csv --template sleep --accept --field Duration=2-3 => added: 2,.* 6:30 to 7:30
             B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
             B: export - --spreadsheet => 06:40\S*,Sleep,7:30, .*07:00\S*,Sleep,6:30, .*06:15\S*,Sleep,8:15,$)x");
@@ -44,7 +44,7 @@ private Q_SLOTS:
         row("a night in which the clocks are changed", R"x(
             file 1.csv: Start,End|2026-03-28 23:10+01:00,2026-03-29 06:40+02:00|2026-03-30 00:30+02:00,2026-03-30 07:30+02:00
             A: tracker add Sleep --template sleep
-            A: import FOLDER/1.csv --tracker Sleep --accept => Nothing was imported.*--field Duration=1-2
+            A exits 2: import FOLDER/1.csv --tracker Sleep --accept => Nothing was imported.*--field Duration=1-2
             A: import FOLDER/1.csv --tracker Sleep --accept --field Duration=1-2 => from 2026-03-29 to 2026-03-30.* 6:30 to 7:00
             A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 2,)x");
         row("two nights begin on one day", R"x(
@@ -70,7 +70,7 @@ private Q_SLOTS:
             file 2.csv: 2026-01-17,DEBIT,4711,Phone,30|2026-01-18,DEBIT,4711,Parking,4|2026-01-19,CREDIT,4712,Shoes returned,20
             A: import FOLDER/1.csv --template money --accept --set signs=keep --set received=refund
             A: stats Money --json => "spending": 14.6,
-            B: import FOLDER/2.csv --template money --accept => Which column has the amounts.*--role 3=ignore,5=value
+            B exits 2: import FOLDER/2.csv --template money --accept => Which column has the amounts.*--role 3=ignore,5=value
             B: import FOLDER/2.csv --template money --accept --role 3=ignore,5=value --set received=refund
             B: stats Money --json => "spending": 14,)x");
         row("a habit can be named like money", R"x(
@@ -79,17 +79,17 @@ private Q_SLOTS:
         row("a sheet with both decimal separators", R"x(
             file 1.csv: Date;Weight|2026-02-03;81,6|2026-02-04;81,0|2026-02-05;77.6
             file 2.csv: Date;Weight|2026-02-03;81,6|2026-02-04;81,0|2026-02-05;77.6|2026-02-06;77.9|2026-02-07;78,1
-            AB: import FOLDER/1.csv --template weight --unit 2=kg --accept => .77.6. in line 4 .*Nothing was imported
+            AB exits 2: import FOLDER/1.csv --template weight --unit 2=kg --accept => .77.6. in line 4 .*Nothing was imported
             A: import FOLDER/1.csv --template weight --accept --set other-decimal=read => added: 3,.* 77,6 kg to 81,6 kg
             A: import FOLDER/2.csv => added: 2, changed: 0, duplicates: 3,
-            B: import FOLDER/1.csv --template weight --accept --set other-decimal=skip => added: 2,.*invalid: 1)x");
+            B exits 4: import FOLDER/1.csv --template weight --accept --set other-decimal=skip => added: 2,.*invalid: 1)x");
         row("a unit for a column without a field", R"x(
             file 1.csv: Date,Weight,Note|2026-02-03,81.6,Monday
             B: import FOLDER/1.csv --accept --unit 3=kg => .Note. have no effect)x");
         row("two columns of readings are not added", R"x(
             file 1.csv: Time,Sensor Glucose (mg/dL),Finger Glucose (mg/dL)|2026-02-14 08:00,104,|2026-02-14 08:07,,117|2026-02-14 08:15,121,125
             B: tracker add Glucose --template glucose
-            B: import FOLDER/1.csv --tracker Glucose --accept => Add --field Glucose=2,3
+            B exits 2: import FOLDER/1.csv --tracker Glucose --accept => Add --field Glucose=2,3
             B: import FOLDER/1.csv --tracker Glucose --accept --field Glucose=2,3 => added: 4,.* 104 mg/dL to 125 mg/dL)x");
         row("calculated columns stay unselected", R"x(
             file 1.csv: Date,Weight (kg),Trend,Lost|2026-02-14,84.6,84.6,0|2026-02-15,84.2,#DIV/0!,0.4
@@ -99,31 +99,31 @@ private Q_SLOTS:
         row("the only number is not a weight", R"x(
             file 1.csv: Date,Steps|2026-02-14,8120
             A: tracker add Weight --template weight
-            A: import FOLDER/1.csv --tracker Weight --accept => Which column .*Nothing was imported)x");
+            A exits 2: import FOLDER/1.csv --tracker Weight --accept => Which column .*Nothing was imported)x");
         row("a statement is no sleep", R"x(
             file 1.csv: Date,Text,Amount|2026-02-14,Kiosk,-2.50
-            B: import FOLDER/1.csv --template sleep --accept => No column .*Nothing was imported. Add --map)x");
+            B exits 2: import FOLDER/1.csv --template sleep --accept => No column .*Nothing was imported. Add --map)x");
         row("consumption is no meter reading", R"x(
             file 1.csv: Start,Used (kWh)|2026-02-14 17:00,0.31|2026-02-14 17:30,0.46|2026-02-14 18:00,0.73
             B: tracker add Electricity --template electricity
             B: add Electricity 1200 --at 2026-02-01
-            B: import FOLDER/1.csv --tracker Electricity --accept => amounts used. Nothing was imported. Add --map 'Used=Electricity 2'
+            B exits 2: import FOLDER/1.csv --tracker Electricity --accept => amounts used. Nothing was imported. Add --map 'Used=Electricity 2'
             B: import FOLDER/1.csv --tracker Electricity --accept --map "Used=Electricity 2" => 1.5 kWh in total)x");
         row("meter readings are not added up", R"x(
             file 1.csv: Date,Energy (kWh)|2026-02-01,31204|2026-02-08,31251|2026-02-15,31302|2026-02-22,31349
             B: tracker add Power --kind amount --field Energy:kWh
-            B: import FOLDER/1.csv --tracker Power --accept => seems to have meter readings. Nothing was imported)x");
+            B exits 2: import FOLDER/1.csv --tracker Power --accept => seems to have meter readings. Nothing was imported)x");
         row("trips instead of an odometer", R"x(
             file 1.csv: Date,Trip (km),Filled (L),Paid|2026-02-03,500,35.0,59.50|2026-02-17,600,39.0,68.25
             A: tracker add Fuel --template car
-            A: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 => Add --set kind=2=amount
+            A exits 2: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 => Add --set kind=2=amount
             A: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 --set kind=2=amount => ^(?!.*new field).*127,75 . spent
             A: stats Fuel => Economy.* 6.50? 7(.00)? )x");
         row("shipped profiles fill the car", R"x(
             A: import SAMPLES/fuel-fuelio.csv --template car --accept => Odometer .* 1.190 km used Fuel .* 110,27 L in total Cost .*193,38 . spent
             A: tracker list => ^(?!.*Volume)
             B: tracker add Car --template car
-            B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept => Add --unit '6=US gal'
+            B exits 2: import SAMPLES/fuel-fuelly.csv --tracker Car --accept => Add --unit '6=US gal'
             B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept --unit "6=US gal" => 288 mi used Fuel .* 19.80 US gal in total Cost .*63.74 spent)x");
         row("a table of habits fills existing and new trackers", R"x(
             B: tracker add Stretch --template habit
@@ -145,7 +145,7 @@ private Q_SLOTS:
         row("a journal has only dates and texts", R"x(
             file 1.csv: Date,Text|2026-02-03,Sunny day at the lake|2026-02-04,Rain
             file 2.csv: Date,Text|2026-02-04,Rain|2026-02-05,10 km
-            B: import FOLDER/1.csv --accept => Nothing was imported.*--template journal
+            B exits 2: import FOLDER/1.csv --accept => Nothing was imported.*--template journal
             B: import FOLDER/1.csv --template journal --accept => added: 2,
             B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1, invalid: 0
             B: export - --spreadsheet => Tracker,Note \S+,Journal,Sunny day at the lake \S+,Journal,Rain \S+,Journal,10 km$
@@ -159,7 +159,7 @@ private Q_SLOTS:
             B: export - --spreadsheet => ,Journal,[^,]+,Fog$)x");
         row("glucose in the other unit", R"x(
             file 1.csv: Date,Glucose|2026-02-14,5.4|2026-02-15,6.1
-            B: import FOLDER/1.csv --template glucose --accept => Nothing was imported. Add --unit 2=mmol/L)x");
+            B exits 2: import FOLDER/1.csv --template glucose --accept => Nothing was imported. Add --unit 2=mmol/L)x");
     }
 
     void fillsFieldsOfDestination() { runScript(); }
@@ -172,14 +172,14 @@ private Q_SLOTS:
             file 2.csv: Posted,Bought,Payee,Amount|2026-01-29,2026-01-27,Garage,-64.30|,2026-02-13,Optician,-91.45
             file 3.csv: Posted,Bought,Payee,Amount|2026-02-16,2026-02-13,Optician,-91.45
             B: import FOLDER/1.csv --accept
-            B: import FOLDER/2.csv --accept => added: 0, changed: 0, duplicates: 1, invalid: 1
+            B exits 4: import FOLDER/2.csv --accept => added: 0, changed: 0, duplicates: 1, invalid: 1
             B: import FOLDER/3.csv => added: 1,
             B: stats Amount --json => "total": -173.75)x");
         row("the date order belongs to one destination", R"x(
             file 1.csv: Date,Description,Amount|02/16/2026,Diner,-14.25
             file 2.csv: Date,Description,Amount|03/04/2026,Chemist,-12.90|05/04/2026,Coach,-21.75
             B: import FOLDER/1.csv --tracker Home --accept
-            B: import FOLDER/2.csv --tracker Abroad --accept => ambiguous
+            B exits 2: import FOLDER/2.csv --tracker Abroad --accept => ambiguous
             B: import FOLDER/2.csv --tracker Abroad --accept --dates day-first => from 2026-04-03 to 2026-04-05)x");
         row("a correction changes one column", R"x(
             file 1.csv: 02/14/2026,Bookshop,17.40,,2482.60|02/15/2026,Pharmacy,8.15,,2474.45|02/16/2026,Garden center,52.00,,2422.45
@@ -187,10 +187,10 @@ private Q_SLOTS:
         row("a fee in its own column", R"x(
             file 1.csv: Date,Text,Amount,Fee,Balance|2026-02-13,Top-up,500.00,0.00,500.00|2026-02-15,Transfer,-200.00,1.50,298.50|2026-02-16,Paper,-8.50,,290.00
             file 2.csv: Date,Text,Amount,Fee,Balance|2026-02-16,Paper,-8.50,,290.00|2026-02-17,Transfer,-50.00,2.00,238.00
-            A: import SAMPLES/bank-fee-column.csv --accept => Add --role 4=credit,5=debit
+            A exits 2: import SAMPLES/bank-fee-column.csv --accept => Add --role 4=credit,5=debit
             A: import SAMPLES/bank-fee-column.csv --accept --role 4=credit,5=debit => added: 4,.*invalid: 0.*330,00 . spent, 500,00 . received
             B: tracker add Home --template money
-            B: import FOLDER/1.csv --tracker Home --accept => Add --role 3=credit,4=debit
+            B exits 2: import FOLDER/1.csv --tracker Home --accept => Add --role 3=credit,4=debit
             B: import FOLDER/1.csv --tracker Home --accept --role 3=credit,4=debit --set received=income => added: 3,
             B: import FOLDER/2.csv => added: 1, changed: 0, duplicates: 1,
             B: stats Home --json => "spending": 262,)x");
@@ -198,14 +198,14 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount,Fee|2026-02-13,Grocer,-26.80,
             file 2.csv: Date,Text,Amount,Fee|2026-02-14,Transfer,-200,-1.50
             B: import FOLDER/1.csv --accept
-            B: import FOLDER/2.csv --accept => does not describe the numbers in the column .Fee.)x");
+            B exits 2: import FOLDER/2.csv --accept => does not describe the numbers in the column .Fee.)x");
         row("more credits than payments", R"x(
             file 1.csv: Date,Text,Amount|2026-02-01,Rent,-900|2026-02-03,Grocer,-40|2026-02-10,Salary,2500
             file 2.csv: Date,Text,Amount|2026-03-01,Grocer,-12|2026-03-10,Salary,2500|2026-03-11,Interest,1.20
             file 3.csv: Date,Text,Amount|2026-04-01,Rent,-900|2026-04-03,Grocer,-30|2026-04-04,Kiosk,-2
             AB: tracker add Home --template money
             A: import FOLDER/1.csv --accept --set received=income
-            AB: import FOLDER/2.csv --accept => Which sign .* --set signs=reverse \(Spending Is Negative\)
+            AB exits 2: import FOLDER/2.csv --accept => Which sign .* --set signs=reverse \(Spending Is Negative\)
             AB: import FOLDER/2.csv --accept --set signs=reverse --set received=income
             AB: import FOLDER/3.csv => added: 3,
             B: stats Home --json => "spending": 944,)x");
@@ -213,14 +213,14 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount|2026-02-13,Taxi,20|2026-02-14,Hotel,100|2026-02-16,PAYMENT 0216 THANK YOU,-132
             file 2.csv: Date,Text,Amount|2026-03-13,Taxi,15|2026-03-16,PAYMENT 0316 THANK YOU,-120
             B: tracker add Home --template money
-            B: import FOLDER/1.csv --accept --set signs=keep => --set 'transfer=payment thank you'
+            B exits 2: import FOLDER/1.csv --accept --set signs=keep => --set 'transfer=payment thank you'
             B: import FOLDER/1.csv --accept --set signs=keep --set "transfer=payment thank you" => added: 2,.*line 4: excluded
             B: import FOLDER/2.csv => added: 1,
             B: stats Home --json => "spending": 135,)x");
         row("only the foreign currency needs another tracker", R"x(
             file 1.csv: Date,Text,Betrag,Currency|2026-02-13,Taxi,-20,USD|2026-02-13,Bus,-2,USD|2026-02-14,Hotel,-100,EUR
             A: tracker add Home --template money
-            A: import FOLDER/1.csv --tracker Home --accept => Add --map 'Betrag \(USD\)=Home \(USD\)'
+            A exits 2: import FOLDER/1.csv --tracker Home --accept => Add --map 'Betrag \(USD\)=Home \(USD\)'
             A: import FOLDER/1.csv --tracker Home --accept --map "Betrag (USD)=Home (USD)" => added: 3,
             A: stats Home --json => "spending": 100,)x");
         row("currencies stay apart", R"x(
@@ -233,7 +233,7 @@ private Q_SLOTS:
             A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 1,
             A: tracker add Plain --kind amount --field Amount
             A: add Plain 5
-            A: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => has no currency)x");
+            A exits 2: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => has no currency)x");
     }
 
     void suggestsOnce() { runScript(); }
@@ -268,7 +268,7 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-05,Cinema,-30
             file 2.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-07,Cinema,-30|2026-02-08,Kiosk,-1
             B: import FOLDER/1.csv --accept
-            B: import FOLDER/2.csv => recorded or due already: 1
+            B exits 2: import FOLDER/2.csv => recorded or due already: 1
             B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 1, duplicates: 1,
             B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 2,)x");
@@ -280,7 +280,7 @@ private Q_SLOTS:
             A: tracker add Home --template money
             A: import FOLDER/own.csv --tracker Home --accept => added: 5,
             sync
-            B: import FOLDER/1.csv --tracker Home --accept => recorded or due already: 4\..*Nothing was imported
+            B exits 2: import FOLDER/1.csv --tracker Home --accept => recorded or due already: 4\..*Nothing was imported
             B: import FOLDER/1.csv --tracker Home --accept --pairs confirm => added: 1, changed: 4,
             sync
             AB: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 5,
@@ -312,7 +312,7 @@ private Q_SLOTS:
             file own.csv: Date,What,Cost|2026-02-01,Market,-8|2026-02-02,Gift,-20|2026-02-03,Paint,-43.17
             file 1.csv: Booked,Text,Amount|2026-02-05,FUEL,-20|2026-02-06,HARDWARE,-43.17|2026-02-09,RENT,-900
             B: import FOLDER/own.csv --template money --accept
-            B: import FOLDER/1.csv --tracker Money --accept => recorded or due already: 1\.
+            B exits 2: import FOLDER/1.csv --tracker Money --accept => recorded or due already: 1\.
             B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
             B: tracker add Home --template money
             B: tracker merge Money Home
@@ -338,20 +338,20 @@ private Q_SLOTS:
             B: add Home 43.17 --at 2026-02-03
             B: add Home 25 --at 2026-02-07
             B: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 2,
-            B: import FOLDER/2.csv --tracker Card --accept => .Home. already has .*Nothing was imported)x");
+            B exits 2: import FOLDER/2.csv --tracker Card --accept => .Home. already has .*Nothing was imported)x");
         row("a weight is typed some minutes after the scale has stored it", R"x(
             file 1.csv: Date,Weight (kg)|2026-02-14 07:02,80.2|2026-02-14 19:00,80.2|2026-02-15 07:01,80.4
             A: tracker add Weight --template weight
             A: add Weight 80.2 --at 2026-02-14T07:05
             A: add Weight 79.9 --at 2026-02-15T07:20
-            A: import FOLDER/1.csv --accept => resemble an existing entry: 1\.
+            A exits 2: import FOLDER/1.csv --accept => resemble an existing entry: 1\.
             A: import FOLDER/1.csv --accept --similar update => added: 2, changed: 1,
             A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
         row("a typed night and the record of a band", R"x(
             file 1.csv: End,Asleep (min)|2026-02-14 06:50,443|2026-02-14 15:00,40|2026-02-15 07:00,480
             B: tracker add Sleep --template sleep
             B: add Sleep 7:00 --at 2026-02-14
-            B: import FOLDER/1.csv --tracker Sleep --accept => resemble an existing entry: 1\.
+            B exits 2: import FOLDER/1.csv --tracker Sleep --accept => resemble an existing entry: 1\.
             B: import FOLDER/1.csv --tracker Sleep --accept --similar update => added: 2, changed: 1,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
             B: stats Sleep => overall 2 8:02 8:00 8:03 )x");
@@ -359,7 +359,7 @@ private Q_SLOTS:
             sign in B
             AB: import SAMPLES/again-first.csv --accept
             A: sync
-            B: sync => conflicts: 1
+            B exits 4: sync => conflicts: 1
             B: list --plain => ^(?!.*Cinema.*Cinema).*Cinema.*Kiosk.*Bakery)x");
         row("other columns of a deleted row", R"x(
             file 1.csv: Date,Bought,Payee,Memo,Amount|2026-02-16,2026-02-13,Optician,Lenses,-91.45|2026-02-17,2026-02-14,Garage,Oil,-64.30
@@ -372,7 +372,7 @@ private Q_SLOTS:
             file 1.csv: Date,Weight (kg),Waist (cm)|2026-02-14,68.4,79|2026-02-14,68.9,80
             A: tracker add Weight --template weight
             A: import FOLDER/1.csv --accept => added: 2,
-            A: import FOLDER/1.csv --accept --role 3=value => resemble an existing entry: 2
+            A exits 2: import FOLDER/1.csv --accept --role 3=value => resemble an existing entry: 2
             A: import FOLDER/1.csv --accept --role 3=value --similar update => added: 0, changed: 2,
             A: import FOLDER/1.csv --accept --role 2=ignore => added: 0, changed: 0, duplicates: 2,)x");
         row("undo counts the entries that a later file contains", R"x(
@@ -475,7 +475,7 @@ private Q_SLOTS:
             B: tracker add Home --template money
             B: add Home 12 --at 2026-02-03 --note Lunch
             B: add Home 5 --at 2026-02-04
-            B: import FOLDER/sheet.csv --accept => resemble an existing entry: 2\.
+            B exits 2: import FOLDER/sheet.csv --accept => resemble an existing entry: 2\.
             B: import FOLDER/sheet.csv --accept --similar update => added: 0, changed: 2,
             B: stats Home --json => "spending": 71,)x");
         row("one name for two currencies", R"x(
@@ -485,7 +485,7 @@ private Q_SLOTS:
             A: add Trip 7 --at 2026-02-02
             A: export FOLDER/sheet.csv --spreadsheet
             B: import FOLDER/sheet.csv --accept => 'Home' Amount \(amount, EUR\).* 'Trip' Amount \(amount, USD\)
-            A: export FOLDER/entries.xlsx => cannot export a file of the type .xlsx)x");
+            A exits 2: export FOLDER/entries.xlsx => cannot export a file of the type .xlsx)x");
     }
 
     void readsOwnSpreadsheet() { runScript(); }
