@@ -60,6 +60,7 @@ if(NOT WIN32) # The tests of the user interface and the shell scripts assume a U
     QT_QPA_PLATFORM=string_append::configfile=${CMAKE_CURRENT_SOURCE_DIR}/ui/smallscreen.json)
 
   add_test(NAME run_scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/run-scripts)
+  add_test(NAME system_update COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/system-update ${CMAKE_CXX_COMPILER})
   add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
   add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
   add_test(NAME conformance COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conformance/run ReferenceServer Variants)
