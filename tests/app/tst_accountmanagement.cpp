@@ -86,7 +86,7 @@ private Q_SLOTS:
         childNamed<QLineEdit>(*dialog, "currentPasswordEdit")->setText(password);
         WindowDriver::click(*dialog, "changePasswordButton");
         WAIT_VERIFY(!dialog);
-        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
+        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode > 0);
         QCOMPARE(signInOtherDevice(newPassword), 0);
     }
 
@@ -138,7 +138,7 @@ private Q_SLOTS:
         WindowDriver::click(dialog, "signOutButton");
         driver().clickMessageBoxButton(QMessageBox::AcceptRole);
         WAIT_COMPARE(devices->topLevelItemCount(), 1);
-        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
+        QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode > 0);
     }
 
     void offersToRevokeTokensOfLostDevice_data()

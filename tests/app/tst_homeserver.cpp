@@ -120,7 +120,7 @@ private Q_SLOTS:
             QVERIFY(m_server->start());
         const QString link = printedLink(u"link"_s).link();
         QCOMPARE(authenticate(*m_device, u"sign-in --username ana --server "_s + link), 2);
-        QVERIFY(run(*m_device, u"sync --timeout 1"_s).exitCode != 0);
+        QVERIFY(run(*m_device, u"sync --timeout 1"_s).exitCode > 0);
         QCOMPARE(authenticate(*m_device, u"set-server "_s + link), 0);
         QCOMPARE(run(*m_device, u"sync --json"_s).json()["sent"_L1].toInt(), 1);
     }

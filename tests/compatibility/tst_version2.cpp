@@ -399,7 +399,7 @@ private Q_SLOTS:
     void interruptedConversionKeepsItsDestination()
     {
         laptop().setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:110"_s);
-        QVERIFY(laptop().runCli({u"convert"_s}).exitCode != 0);
+        QVERIFY(laptop().runCli({u"convert"_s}).exitCode > 0);
         laptop().unsetEnvironment(u"DAYBOOK_CRASH_AT"_s);
         QVERIFY(!entriesInOldForm(laptop()).isEmpty());
         switchToNewAccount(u"carl"_s);

@@ -366,7 +366,7 @@ void TestAccountLifecycle::failedExportDiscardsNothing()
     const QString id = m_system->addEntry(QStringLiteral("1"));
     const ProcessResult signOut = run(
         "sign-out", {QStringLiteral("--export"), m_system->path(QStringLiteral("no such folder/left.csv"))});
-    QVERIFY2(signOut.exitCode != 0 && signOut.errorOutput.contains("Cannot write"), signOut.description());
+    QVERIFY2(signOut.exitCode > 0 && signOut.errorOutput.contains("Cannot write"), signOut.description());
     QVERIFY(succeeded(m_system->sync())); // The account is still signed in.
     QCOMPARE(m_system->serverEntries().keys(), QStringList{id});
 }
@@ -444,7 +444,7 @@ void TestAccountLifecycle::adoptsLocalEntries()
 {
     QVERIFY(succeeded(run("sign-out")));
     const QStringList ids = addEntries(3);
-    QVERIFY(run("adopt").exitCode != 0); // No account is signed in.
+    QVERIFY(run("adopt").exitCode > 0); // No account is signed in.
     QVERIFY(succeeded(m_system->signIn(ana, anaPassword)));
     QVERIFY(succeeded(m_system->sync()));
     QVERIFY(m_system->serverEntries().isEmpty()); // Adoption requires an explicit command.

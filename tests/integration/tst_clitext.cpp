@@ -279,6 +279,26 @@ private Q_SLOTS:
         QVERIFY(runAll(u"add Pill; due add rent; today"_s).output.contains("Nothing is due."));
     }
 
+    void suggestsSimilarName_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("suggested");
+        QTest::newRow("nearest of two") << u"Weihgt"_s << u"'Weight'"_s;
+        QTest::newRow("case and accents") << u"HÉIHGT"_s << u"'Height'"_s;
+        QTest::newRow("part") << u"eight"_s << u"'Height' or 'Weight'"_s;
+        QTest::newRow("another word") << u"Car"_s << QString();
+    }
+
+    void suggestsSimilarName()
+    {
+        QFETCH(QString, typed);
+        const ProcessResult result =
+            runAll(u"tracker add Weight; tracker add Height; tracker add Gas; list "_s + typed);
+        QCOMPARE(result.exitCode, 1);
+        const QRegularExpression question(u"Did you mean (.*?)\\?"_s);
+        QTEST(question.match(QString::fromUtf8(result.errorOutput)).captured(1), "suggested");
+    }
+
     void rejectsAmbiguousName_data()
     {
         QTest::addColumn<QString>("command");
@@ -305,7 +325,7 @@ private Q_SLOTS:
                 "recurring add Height 1 --on 1 --note Fee; recurring add Weight 2 --on 2 --note Fee; recurring list"_s)
                 .output;
         const ProcessResult result = runAll(command);
-        QVERIFY2(result.exitCode != 0 && result.errorOutput.contains(advice), result.description());
+        QVERIFY2(result.exitCode > 0 && result.errorOutput.contains(advice), result.description());
         QCOMPARE(runAll(u"list"_s).output, QByteArray());
         QCOMPARE(runAll(u"recurring list"_s).output, rules);
     }

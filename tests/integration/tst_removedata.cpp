@@ -38,7 +38,7 @@ private Q_SLOTS:
         QVERIFY2(removal.json().value("dataRemoved"_L1).toBool(), removal.description());
         QVERIFY(removal.json().value("sessionRevoked"_L1).toBool());
         QCOMPARE(filesWithNote(), QStringList());
-        QVERIFY(cli(u"export - --username ana"_s).exitCode != 0);
+        QVERIFY(cli(u"export - --username ana"_s).exitCode > 0);
 
         QVERIFY(m_fixture->signInOn(m_fixture->client));
         QCOMPARE(m_fixture->sync().exitCode, 0);

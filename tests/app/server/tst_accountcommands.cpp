@@ -146,9 +146,10 @@ private:
                                            command.split(u' '));
         process.write(input);
         process.closeWriteChannel();
-        process.waitForFinished(testTimeoutMs);
+        const bool hasExited =
+            process.waitForFinished(testTimeoutMs) && process.exitStatus() == QProcess::NormalExit;
         m_output = QString::fromUtf8(process.readAllStandardOutput());
-        return process.exitCode();
+        return hasExited ? process.exitCode() : -1;
     }
 
     /// Returns the lines of m_output with single spaces, and with placeholders for times and IDs.

@@ -225,10 +225,11 @@ private:
         const QString url = m_database.startsWith(u'/') ? QString("sqlite://"_L1 + m_database) : m_database;
         ChildProcess process;
         process.start(serverProgram(), command + QStringList{u"--database"_s, url});
-        process.waitForFinished(testTimeoutMs);
+        const bool hasExited =
+            process.waitForFinished(testTimeoutMs) && process.exitStatus() == QProcess::NormalExit;
         m_output = process.readAllStandardOutput();
         m_errorOutput = process.readAllStandardError();
-        return process.exitCode();
+        return hasExited ? process.exitCode() : -1;
     }
 
     std::optional<QTemporaryDir> m_folder;

@@ -76,11 +76,6 @@ private Q_SLOTS:
         }
     }
 
-    void suggestsSimilarName()
-    {
-        const TrackerList trackers = listOf({simple("Weight"), simple("Height"), simple("Gas")});
-    }
-
     void rejectsInvalidDefinition_data()
     {
         QTest::addColumn<Tracker>("tracker");
