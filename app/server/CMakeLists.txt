@@ -22,6 +22,7 @@ add_library(daybook_server_core STATIC
   auth/authenticator.cpp auth/authenticator.h
   auth/credentialrepository.cpp auth/credentialrepository.h
   auth/invitationrepository.cpp auth/invitationrepository.h
+  auth/lostaccounts.cpp auth/lostaccounts.h
   auth/passwordworker.cpp auth/passwordworker.h
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h

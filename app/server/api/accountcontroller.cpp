@@ -1,5 +1,6 @@
 #include "app/server/api/accountcontroller.h"
 
+#include "app/server/auth/lostaccounts.h"
 #include "app/server/common/response.h"
 #include "app/server/records/recordoperation.h"
 #include "sync/internal/logging.h"
@@ -100,7 +101,7 @@ void AccountController::refresh(const ServerRequest &request, ResponseCallback r
     m_executor.write(makeTask(rotate, onCommitted));
 }
 
-void AccountController::signOut(const ServerRequest &request, ResponseCallback respond)
+void AccountController::signOut(AccessScope scope, const ServerRequest &request, ResponseCallback respond)
 {
     const auto revokeSession = [this](Transaction &transaction, const Actor &actor) {
         m_authenticator.credentials(transaction).revoke(actor.credentialId, CredentialEvent::SignOut);
@@ -109,6 +110,7 @@ void AccountController::signOut(const ServerRequest &request, ResponseCallback r
     m_executor.write(
         makeTask(m_authenticator.withAuthAndRateLimit(request,
                                                       {.accountHeader = AccountHeader::Optional,
+                                                       .tokenScope = scope,
                                                        .allowsDisabledAccount = true,
                                                        .budget = RequestBudget::AccountManagement},
                                                       revokeSession),
@@ -228,6 +230,18 @@ void AccountController::pairPhone(const ServerRequest &request, ResponseCallback
                                      .object());
     };
     m_executor.write(makeTask(pair, std::move(respond)));
+}
+
+void AccountController::readPhoneAccount(const QString &accountId, const ServerRequest &request,
+                                         ResponseCallback respond)
+{
+    const auto read = [accountId](Transaction &transaction, const Actor &) {
+        return jsonResponse(200,
+                            JsonWriter().boolean("isLost", isAccountLost(transaction, accountId)).object());
+    };
+    m_executor.read(
+        makeTask(m_authenticator.withAuthAndRateLimit(request, {.tokenScope = AccessScope::Phone}, read),
+                 std::move(respond)));
 }
 
 QList<Credential> AccountController::credentials(Transaction &transaction, const Actor &actor,

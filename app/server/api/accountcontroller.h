@@ -21,7 +21,8 @@ public:
     void signUp(const ServerRequest &request, ResponseCallback respond);
     void signIn(const ServerRequest &request, ResponseCallback respond);
     void refresh(const ServerRequest &request, ResponseCallback respond);
-    void signOut(const ServerRequest &request, ResponseCallback respond);
+    /// Revokes the credential of \p request, which must be a device or have \p scope.
+    void signOut(AccessScope scope, const ServerRequest &request, ResponseCallback respond);
     void changePassword(const ServerRequest &request, ResponseCallback respond);
     void deleteAccount(const ServerRequest &request, ResponseCallback respond);
     void listCredentials(CredentialGroup group, const ServerRequest &request, ResponseCallback respond);
@@ -31,6 +32,8 @@ public:
     /// \p publicUrl is ServiceOptions::publicUrl.
     void createPairing(const QString &publicUrl, const ServerRequest &request, ResponseCallback respond);
     void pairPhone(const ServerRequest &request, ResponseCallback respond);
+    /// Responds with the result of isAccountLost() for \p accountId.
+    void readPhoneAccount(const QString &accountId, const ServerRequest &request, ResponseCallback respond);
     /// Stops the password worker. Queued and later password checks fail with 503.
     void stop() { m_passwordWorker.stop(); }
 

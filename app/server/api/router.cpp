@@ -42,6 +42,8 @@ constexpr std::array routeTable = {
     RouteDefinition{"POST", path::readings, NoParameter, Endpoint::AddReading},
     RouteDefinition{"POST", path::pairings, NoParameter, Endpoint::CreatePairing},
     RouteDefinition{"POST", path::phoneSession, NoParameter, Endpoint::PairPhone},
+    RouteDefinition{"DELETE", path::phoneSession, NoParameter, Endpoint::SignOutPhone},
+    RouteDefinition{"GET", path::phoneAccounts, RecordParameter, Endpoint::ReadPhoneAccount},
     RouteDefinition{"GET", path::phoneDefinitions, NoParameter, Endpoint::ReadPhoneDefinitions},
     RouteDefinition{"POST", path::phoneEntries, NoParameter, Endpoint::AddPhoneEntry},
     RouteDefinition{"GET", path::phoneOverview, NoParameter, Endpoint::ReadPhoneOverview},

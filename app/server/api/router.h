@@ -25,6 +25,8 @@ enum class Endpoint {
     AddReading,
     CreatePairing,
     PairPhone,
+    SignOutPhone,
+    ReadPhoneAccount,
     ReadPhoneDefinitions,
     ReadPhoneOverview,
     EditPhoneEntry,

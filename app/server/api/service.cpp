@@ -169,7 +169,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::ChangePassword: return d->accountController.changePassword(request, std::move(respond));
     case Endpoint::SignIn: return d->accountController.signIn(request, std::move(respond));
     case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
-    case Endpoint::SignOut: return d->accountController.signOut(request, std::move(respond));
+    case Endpoint::SignOut:
+        return d->accountController.signOut(AccessScope::Device, request, std::move(respond));
     case Endpoint::ListDevices:
         return d->accountController.listCredentials(CredentialGroup::Devices, request, std::move(respond));
     case Endpoint::RevokeDevice:
@@ -191,6 +192,11 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::CreatePairing:
         return d->accountController.createPairing(d->options.publicUrl, request, std::move(respond));
     case Endpoint::PairPhone: return d->accountController.pairPhone(request, std::move(respond));
+    case Endpoint::SignOutPhone:
+        return d->accountController.signOut(AccessScope::Phone, request, std::move(respond));
+    case Endpoint::ReadPhoneAccount:
+        return d->accountController.readPhoneAccount(matched.recordId.toString(), request,
+                                                     std::move(respond));
     case Endpoint::ReadPhoneDefinitions:
         return d->recordController.handlePhoneRead(d->options.listPhoneDefinitions, request,
                                                    std::move(respond));

@@ -1,6 +1,7 @@
 #include "app/server/auth/accountservice.h"
 
 #include "app/server/auth/invitationrepository.h"
+#include "app/server/auth/lostaccounts.h"
 #include "app/server/common/crypto.h"
 #include "app/server/common/response.h"
 #include "app/server/common/timerthread.h"
@@ -453,10 +454,11 @@ ServerResponse AccountService::deleteAccount(const Actor &actor, const QString &
 std::optional<qint64> AccountService::beginRemoval(Transaction &transaction, const QString &username) const
 {
     Rows rows = transaction.execute(
-        "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id",
+        "UPDATE accounts SET password_hash = '' WHERE username_key = ? RETURNING actor_id, account_id",
         {usernameKey(username)});
     if (!rows.next())
         return std::nullopt;
+    recordAccountRemoval(transaction, rows.text(1));
     m_authenticator.credentials(transaction).apply(CredentialEvent::AccountRemoval, rows.integer(0));
     return rows.integer(0);
 }

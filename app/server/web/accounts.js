@@ -1,10 +1,14 @@
-// The notice about the entries of other accounts, and its actions. It never shows their content.
+// The actions on all entries of an account: saving them as a file, moving them after a lost database, and erasing them.
 
+import {signOut} from './api.js';
 import {element} from './dom.js';
 import * as store from './store.js';
-import {tr} from './text.js';
+import {Problem, tr} from './text.js';
 import {toExportFile} from './transfer.js';
 import {currentDay} from './values.js';
+
+/** @type {string[]} They stay valid, because Safari reads a file only after the user has confirmed the download. */
+const fileUrls = [];
 
 /**
  * Downloads the entries that this phone keeps for an account.
@@ -13,44 +17,63 @@ import {currentDay} from './values.js';
 export async function saveAsFile({accountId, username}) {
   const file = new Blob([toExportFile(await store.loadAllEntries(accountId))], {type: 'application/json'});
   const href = URL.createObjectURL(file);
+  fileUrls.push(href);
   element('a', {href, download: `daybook-phone-${username}-${currentDay().date}.json`}).click();
-  // Safari reads the file only after the user has confirmed the download.
-  setTimeout(() => URL.revokeObjectURL(href), 600_000);
+}
+
+/** Prevents the browser from downloading the files of saveAsFile() again. */
+export function revokeFileUrls() {
+  for (const url of fileUrls.splice(0))
+    URL.revokeObjectURL(url);
 }
 
 /**
- * @param {OtherAccount} account
+ * Erases `session` with its entries and drafts after a warning, and signs the phone out.
+ * @param {Session} session
+ */
+export async function disconnect(session) {
+  const unsentCount = await store.loadUnsentCount(session);
+  const warnings = [tr('confirmDisconnect', session.username), ...unsentCount > 0 ? [tr('unsentWarning', unsentCount)] : []];
+  // The user of a revoked phone may not own the account, so that warning has no name and no count.
+  const isRevoked = session.state === 'revoked';
+  if (!confirm(isRevoked ? tr('confirmErase') : warnings.join('\n\n')))
+    return;
+  await store.eraseSession(session, unsentCount);
+  if (!isRevoked && !await signOut(session))
+    throw new Problem('stillListed');
+}
+
+/**
+ * @param {LostAccount} account
  * @param {Session} session
  */
 async function move(account, session) {
   const entries = await store.loadAllEntries(account.accountId);
-  if (confirm(tr('confirmMove', entries.length, account.username, session.username)))
+  if (confirm(tr('confirmMove', entries.length, session.username)))
     await store.moveEntries(entries, session);
 }
 
-/** @param {OtherAccount} account */
+/** @param {LostAccount} account */
 async function remove(account) {
-  if (confirm(tr('confirmRemoval', account.username)))
-    await store.removeAccount(account.accountId);
+  if (confirm(tr('confirmRemoval')))
+    await store.removeLostAccount(account.accountId);
 }
 
 /**
- * @param {OtherAccount} account
+ * @param {LostAccount} account
  * @param {Session} session
  * @param {(action: () => Promise<void>) => void} attempt Runs an action, and shows its error.
  * @returns {import('./dom.js').Item}
  */
-export function accountNotice(account, session, attempt) {
+export function lostAccountNotice(account, session, attempt) {
   /** @type {(key: TextKey, action: () => Promise<void>) => HTMLElement} */
   const button = (key, action) => element('button', {className: key, onclick: () => attempt(action)}, tr(key));
-  // The same name suggests that the server has lost the account.
-  const isNamesake = account.username === session.username;
-  const create = () => element('details', {className: 'notice', open: isNamesake},
-    element('summary', {}, tr(isNamesake ? 'earlierAccount' : 'otherAccount', account.username, account.entryCount)),
-    element('p', {}, tr('otherAccountHelp')),
+  const create = () => element('details', {className: 'notice', open: true},
+    element('summary', {}, tr('earlierAccount', session.username, account.entryCount)),
+    element('p', {}, tr('earlierAccountHelp')),
     element('div', {className: 'choices'},
       button('move', () => move(account, session)),
-      button('saveFile', () => saveAsFile(account)),
+      button('saveFile', () => saveAsFile({...session, ...account})),
       button('remove', () => remove(account))));
   return {data: [account, session.accountId, session.trackers], create};
 }

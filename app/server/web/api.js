@@ -62,6 +62,17 @@ export async function pair(code) {
   await store.startSession({state: 'active', accountId, username, token: json.token});
 }
 
+/** @type {(session: Session) => Record<string, string>} */
+const credentialsOf = ({token, accountId}) => ({'Authorization': `Bearer ${token}`, 'Daybook-Account': accountId});
+
+/**
+ * Revokes the token of `session`. Returns false if the server has not confirmed that.
+ * @param {Session} session
+ */
+export function signOut(session) {
+  return request('DELETE', 'session', credentialsOf(session)).then(({status}) => status === 204 || status === 401, () => false);
+}
+
 /**
  * Returns the delay from `Retry-After`, which has seconds or a date (RFC 9110, section 10.2.3), or 0.
  * @param {Reply} reply
@@ -97,8 +108,7 @@ export async function send(session, method, path, headers, body) {
   if (current.delay && remainingDelayMs(current) > 0)
     throw new Problem(current.delay.reason);
 
-  const credentials = {'Authorization': `Bearer ${session.token}`, 'Daybook-Account': session.accountId};
-  const reply = await request(method, path, {...headers, ...credentials}, body);
+  const reply = await request(method, path, {...headers, ...credentialsOf(session)}, body);
   const delayMs = requestedDelayMs(reply);
   // The quota does not delay downloads and deletions.
   if (delayMs > 0 && reply.json.code !== 'QUOTA_EXCEEDED') {

@@ -1,6 +1,6 @@
 // Shows the state of the store, and connects the page to the form and the sync loop.
 
-import {accountNotice, saveAsFile} from './accounts.js';
+import {disconnect, lostAccountNotice, revokeFileUrls, saveAsFile} from './accounts.js';
 import {pair} from './api.js';
 import {entryRow, trackerCard} from './cards.js';
 import {byId, element, renderList, setText} from './dom.js';
@@ -22,8 +22,10 @@ const maxOverviewAgeMs = 120_000;
 const initialListLimit = 5;
 const listLimitStep = 20;
 
-/** @type {store.Home | undefined} The last state of the store. It is absent without a session. */
+/** @type {store.Home | undefined} The last state of the store. It is absent without an active session. */
 let home;
+/** @type {Session | undefined} */
+let revokedSession;
 let listLimit = initialListLimit;
 /** @type {string | undefined} The tracker whose card lists today's entries. */
 let openListId;
@@ -70,14 +72,18 @@ function hideToast() {
   clearTimeout(toastTimer);
   setText('toast-text', '');
   byId('undo').hidden = true;
+  byId('undo').onclick = null;
 }
 
 /**
+ * @param {string} accountId
  * @param {Tracker} tracker
  * @param {Content} content
  * @param {() => Promise<unknown>} undo
  */
-function showSaved(tracker, content, undo) {
+function showSaved(accountId, tracker, content, undo) {
+  if (accountId !== home?.session.accountId) // The session has ended during the write.
+    return;
   hideToast();
   setText('error', '');
   setText('toast-text', tr('saved', [tracker.name, ...formatValues(tracker, content.values)].join(' · ')));
@@ -100,7 +106,7 @@ function showSaved(tracker, content, undo) {
 async function addEntry(accountId, tracker, content, draftTarget) {
   listLimit = initialListLimit;
   const entry = await store.addEntry(newEntry(accountId, tracker, content), draftTarget);
-  showSaved(tracker, content, () => store.deleteEntry(entry));
+  showSaved(accountId, tracker, content, () => store.deleteEntry(entry));
 }
 
 /**
@@ -110,7 +116,7 @@ async function addEntry(accountId, tracker, content, draftTarget) {
 async function saveForm({accountId, target, tracker, entry}, content) {
   if (entry) {
     const previous = await store.editEntry(entry, tracker, content);
-    showSaved(tracker, content, () => store.editEntry(entry, previous.tracker, previous.content));
+    showSaved(accountId, tracker, content, () => store.editEntry(entry, previous.tracker, previous.content));
   } else {
     await addEntry(accountId, tracker, content, target);
   }
@@ -204,7 +210,6 @@ function renderStatus(state) {
   setText('age', overviewAgeText(state));
   const lacksTracker = session.overview && session.trackers?.some(tracker => !hasOverview(session, tracker));
   byId('phone-only').hidden = session.canRead !== false && !lacksTracker;
-  byId('revoked').hidden = session.state !== 'revoked';
   byId('wrong-clock').hidden = byId('form-wrong-clock').hidden = !isClockWrong(session);
 }
 
@@ -243,6 +248,7 @@ function render() {
   byId('home').hidden = page !== 'home';
   byId('pairing').hidden = page !== 'pairing';
   byId('cancel-pairing').hidden = !home;
+  byId('revoked').hidden = byId('erase').hidden = !revokedSession;
   setText('pairing-notice', home ? tr('replaceNotice', home.session.username) : '');
   if (!home)
     return;
@@ -250,7 +256,7 @@ function render() {
   setText('account', state.session.username);
   setText('date', formatDate(state.today.date, {weekday: 'long', month: 'long', day: 'numeric'}));
   renderStatus(state);
-  renderList('accounts', state.otherAccounts.map(account => accountNotice(account, state.session, attempt)));
+  renderList('accounts', state.lostAccounts.map(account => lostAccountNotice(account, state.session, attempt)));
   renderList('drafts', state.drafts.map(draftNotice));
   renderList('trackers', trackerItems(state));
   renderList('entries', state.listed.map(entry => entryRow(entry, state, actions)));
@@ -259,15 +265,26 @@ function render() {
   form.showRecentEntries();
 }
 
+/** Removes all data of the previous session from the page, also from its hidden parts. */
+function clearPage() {
+  form.close();
+  hideToast();
+  revokeFileUrls();
+  listLimit = initialListLimit;
+  openListId = undefined;
+  for (const id of ['account', 'status', 'age', 'accounts', 'drafts', 'trackers', 'entries'])
+    byId(id).replaceChildren();
+}
+
 async function loadAndRender() {
   try {
     const loaded = await store.loadHome(listLimit);
+    const session = loaded ? loaded.session : await store.loadSession();
+    revokedSession = session?.state === 'revoked' ? session : undefined;
     const isOtherAccount = loaded?.session.accountId !== home?.session.accountId;
     home = loaded;
-    if (isOtherAccount) {
-      form.close();
-      hideToast();
-    }
+    if (isOtherAccount)
+      clearPage();
     render();
   } catch (error) {
     setText('error', errorText(error));
@@ -306,6 +323,7 @@ function leavePairing() {
 
 async function connect() {
   const button = byId('connect', HTMLButtonElement);
+  setText('error', '');
   setText('pairing-error', '');
   button.disabled = true;
   try {
@@ -352,6 +370,8 @@ byId('more').onclick = () => {
   reload();
 };
 byId('save-file').onclick = () => attempt(async () => home && saveAsFile(home.session));
+byId('disconnect').onclick = () => attempt(async () => home && disconnect(home.session));
+byId('erase').onclick = () => attempt(async () => revokedSession && disconnect(revokedSession));
 for (const id of ['save', 'cancel'])
   byId(id).addEventListener('click', () => isDoubleTap('form'));
 

@@ -142,7 +142,8 @@ export class EntryForm {
     this.#state = 'closed';
     dialog.close();
     // The hidden form must not keep the entries of a session that ends.
-    for (const id of ['last-entry', 'labels', 'label-buttons'])
+    form.reset();
+    for (const id of ['title', 'last-entry', 'original', 'tracker', 'fields', 'labels', 'label-buttons', 'entry-error'])
       byId(id).replaceChildren();
     this.#options.onClosed();
   }

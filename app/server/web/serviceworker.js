@@ -3,7 +3,9 @@
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const prefix = `daybook ${worker.registration.scope} `;
-const cacheName = `${prefix}@VERSION@`;
+/** Increase the number if the open pages of earlier versions must not keep running, such as after a fix for privacy. */
+const generationPrefix = `${prefix}generation 2 `;
+const cacheName = `${generationPrefix}@VERSION@`;
 const urls = '@FILES@'.split(',').map(name => worker.registration.scope + name);
 
 async function install() {
@@ -18,10 +20,14 @@ async function install() {
 }
 
 async function activate() {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(prefix) && name !== cacheName)
-      await caches.delete(name);
-  }
+  const oldNames = (await caches.keys()).filter(name => name.startsWith(prefix) && name !== cacheName);
+  for (const name of oldNames)
+    await caches.delete(name);
+  if (oldNames.every(name => name.startsWith(generationPrefix)))
+    return;
+  // Without the query, a URL with a code would not load again. The navigation waits for the activation, so do not await it.
+  for (const page of await worker.clients.matchAll({type: 'window'}))
+    page.navigate(`./?updated${new URL(page.url).hash}`).catch(() => {});
 }
 
 worker.addEventListener('install', event => event.waitUntil(install()));

@@ -43,6 +43,20 @@ const usernamesIn = async ({settings}) => await resultOf(settings.get('usernames
 
 export const loadSession = () => read(sessionIn);
 
+/** @type {(session: Session) => string[]} */
+const ownedAccountIds = ({accountId, lostAccountIds = []}) => [accountId, ...lostAccountIds];
+
+/**
+ * Rejects with a Problem unless the active session owns `accountId`. A tab can still show the buttons of a previous session.
+ * @param {Stores} stores
+ * @param {string} accountId
+ */
+async function checkOwnership(stores, accountId) {
+  const session = await sessionIn(stores);
+  if (session?.state !== 'active' || !ownedAccountIds(session).includes(accountId))
+    throw new Problem('signedOut');
+}
+
 /** Returns the random text that lets the phone repeat a pairing request whose response was lost. */
 export function pairingNonce() {
   return write(async ({settings}) => {
@@ -53,13 +67,15 @@ export function pairingNonce() {
 }
 
 /**
- * Replaces the session, and with it the overview. Keeps the entries and drafts of all accounts.
+ * Replaces the session, and with it the trackers and the overview. Keeps the entries and drafts of all accounts.
  * @param {Session} session
  */
 export function startSession(session) {
   return write(async stores => {
     stores.settings.put({...await usernamesIn(stores), [session.accountId]: session.username}, 'usernames');
     stores.settings.put(session, 'session');
+    // With the same nonce, a used code from the browser's history would yield its token again.
+    stores.settings.delete('nonce');
   });
 }
 
@@ -74,7 +90,9 @@ export function updateSession(session, changes) {
     if (current?.token !== session.token)
       return;
     const next = {...current, ...changes};
-    // A late response in another tab must not bring the overview back.
+    // A late response in another tab must not bring the trackers or the overview back.
+    if (next.state === 'revoked')
+      delete next.trackers;
     if (next.state === 'revoked' || !next.canRead)
       delete next.overview;
     stores.settings.put(next, 'session');
@@ -120,9 +138,29 @@ async function entriesIn({records}, accountId, states, limit) {
 /** @type {(accountId: string, states: EntryState[]) => Promise<Entry[]>} */
 export const loadEntries = (accountId, states) => read(stores => entriesIn(stores, accountId, states));
 
-/** @type {(accountId: string) => Promise<Entry[]>} */
-export const loadAllEntries = accountId =>
-  read(({records}) => resultOf(records.index('byState').getAll(startingWith(accountId))));
+/**
+ * Returns the number of entries in `states`, or in any state.
+ * @param {Stores} stores
+ * @param {string} accountId
+ * @param {EntryState[]} [states]
+ */
+async function countIn({records}, accountId, states) {
+  const ranges = states?.map(state => startingWith(accountId, state)) ?? [startingWith(accountId)];
+  const counts = await Promise.all(ranges.map(range => resultOf(records.index('byState').count(range))));
+  return counts.reduce((sum, part) => sum + part);
+}
+
+/**
+ * Rejects with a Problem unless the active session owns `accountId`.
+ * @param {string} accountId
+ * @returns {Promise<Entry[]>}
+ */
+export function loadAllEntries(accountId) {
+  return read(async stores => {
+    await checkOwnership(stores, accountId);
+    return resultOf(stores.records.index('byState').getAll(startingWith(accountId)));
+  });
+}
 
 /**
  * Stores a new entry, and removes the draft `draftTarget` with it, so that the input cannot be saved twice.
@@ -187,7 +225,28 @@ export function replaceEntry(entry, next) {
   });
 }
 
-// --- Other accounts ---
+// --- Lost accounts ---
+
+/**
+ * Returns the ids of the other accounts on this phone that have the username of `session`. Like the server, ignores case.
+ * @param {Session} session
+ */
+export async function loadNamesakeIds({accountId, username}) {
+  /** @param {string} name */
+  const keyOf = name => name.normalize('NFKC').toUpperCase().toLowerCase();
+  const usernames = await read(usernamesIn);
+  return Object.keys(usernames).filter(id => id !== accountId && keyOf(usernames[id]) === keyOf(username));
+}
+
+/**
+ * @param {Stores} stores
+ * @param {Session} session
+ * @returns {Promise<LostAccount[]>}
+ */
+async function lostAccountsIn(stores, {lostAccountIds = []}) {
+  const counts = await Promise.all(lostAccountIds.map(accountId => countIn(stores, accountId)));
+  return lostAccountIds.map((accountId, index) => ({accountId, entryCount: counts[index]})).filter(({entryCount}) => entryCount > 0);
+}
 
 /**
  * Moves those of `entries` that are still unchanged to the account of `session`.
@@ -196,6 +255,7 @@ export function replaceEntry(entry, next) {
  */
 export function moveEntries(entries, {accountId, trackers = []}) {
   return write(async stores => {
+    await checkOwnership(stores, accountId);
     for (const entry of entries) {
       const current = await entryIn(stores, entry.recordId);
       if (current?.revision === entry.revision)
@@ -204,20 +264,29 @@ export function moveEntries(entries, {accountId, trackers = []}) {
   });
 }
 
+// --- Erasing ---
+
 /**
- * Removes the entries and drafts of an account from the phone, unless the phone is connected to it.
+ * @param {Stores} stores
  * @param {string} accountId
  */
-export function removeAccount(accountId) {
+async function eraseAccount(stores, accountId) {
+  for (const key of await resultOf(stores.records.index('byState').getAllKeys(startingWith(accountId))))
+    stores.records.delete(key);
+  stores.drafts.delete(startingWith(accountId));
+  const usernames = await usernamesIn(stores);
+  delete usernames[accountId];
+  stores.settings.put(usernames, 'usernames');
+}
+
+/**
+ * Removes the entries and drafts of a lost account from the phone.
+ * @param {string} accountId
+ */
+export function removeLostAccount(accountId) {
   return write(async stores => {
-    if ((await sessionIn(stores))?.accountId === accountId)
-      return;
-    for (const key of await resultOf(stores.records.index('byState').getAllKeys(startingWith(accountId))))
-      stores.records.delete(key);
-    stores.drafts.delete(startingWith(accountId));
-    const usernames = await usernamesIn(stores);
-    delete usernames[accountId];
-    stores.settings.put(usernames, 'usernames');
+    if ((await sessionIn(stores))?.lostAccountIds?.includes(accountId))
+      await eraseAccount(stores, accountId);
   });
 }
 
@@ -225,17 +294,37 @@ export function removeAccount(accountId) {
  * @param {Stores} stores
  * @param {Session} session
  */
-async function otherAccountsIn(stores, session) {
-  /** @type {OtherAccount[]} */
-  const accounts = [];
-  for (const [accountId, username] of Object.entries(await usernamesIn(stores))) {
-    if (accountId === session.accountId)
-      continue;
-    const entryCount = await resultOf(stores.records.index('byState').count(startingWith(accountId)));
-    if (entryCount > 0)
-      accounts.push({accountId, username, entryCount});
-  }
-  return accounts;
+async function unsentCountIn(stores, {accountId, lostAccountIds = []}) {
+  const counts = await Promise.all([
+    countIn(stores, accountId, [...queuedStates, ...failedStates]),
+    resultOf(stores.drafts.count(startingWith(accountId))),
+    ...lostAccountIds.map(id => countIn(stores, id)),
+  ]);
+  return counts.reduce((sum, part) => sum + part);
+}
+
+/**
+ * Returns the number of the entries and drafts of `session` that the server does not have in their current state.
+ * @param {Session} session
+ */
+export const loadUnsentCount = session => read(stores => unsentCountIn(stores, session));
+
+/**
+ * Removes `session` with its entries and drafts. Those of other users stay.
+ * Rejects with a Problem if another tab has replaced the session, or has added to the unsent entries.
+ * @param {Session} session
+ * @param {number} unsentCount The result of loadUnsentCount() when the user was asked.
+ */
+export function eraseSession({token}, unsentCount) {
+  return write(async stores => {
+    const session = await sessionIn(stores);
+    if (session?.token !== token || await unsentCountIn(stores, session) > unsentCount)
+      throw new Problem('notErased');
+    for (const accountId of ownedAccountIds(session))
+      await eraseAccount(stores, accountId);
+    stores.settings.delete('session');
+    stores.settings.delete('nonce');
+  });
 }
 
 // --- Drafts ---
@@ -300,39 +389,34 @@ export function loadLabels(accountId, tracker) {
  * @property {number} queuedCount
  * @property {number} failedCount
  * @property {Draft[]} drafts
- * @property {OtherAccount[]} otherAccounts
+ * @property {LostAccount[]} lostAccounts
  */
 
 /**
- * Returns the content of the home page, or nothing without a session. Reads a bounded number of entries.
+ * Returns the content of the home page, or nothing without an active session. Reads a bounded number of entries.
  * @param {number} listLimit
  * @returns {Promise<Home | undefined>}
  */
 export function loadHome(listLimit) {
   return read(async stores => {
     const session = await sessionIn(stores);
-    if (!session)
+    if (session?.state !== 'active')
       return undefined;
     const {accountId, trackers = []} = session;
     const today = currentDay(session.dayStartHour);
 
-    /** @param {EntryState[]} states */
-    const count = async states => {
-      const requests = states.map(state => stores.records.index('byState').count(startingWith(accountId, state)));
-      return (await Promise.all(requests.map(resultOf))).reduce((sum, part) => sum + part);
-    };
-    const [summaries, failed, newest, queuedCount, failedCount, drafts, otherAccounts] = await Promise.all([
+    const [summaries, failed, newest, queuedCount, failedCount, drafts, lostAccounts] = await Promise.all([
       Promise.all(trackers.map(tracker => summaryIn(stores, session, tracker, today))),
       entriesIn(stores, accountId, failedStates, listLimit + 1),
       resultOf(stores.records.index('listed').getAll(startingWith(accountId), listLimit + 1)),
-      count(queuedStates),
-      count(failedStates),
+      countIn(stores, accountId, queuedStates),
+      countIn(stores, accountId, failedStates),
       resultOf(stores.drafts.getAll(startingWith(accountId))),
-      otherAccountsIn(stores, session),
+      lostAccountsIn(stores, session),
     ]);
     const listed = [...failed, ...newest.filter(({state}) => !failedStates.includes(state))];
     return {
-      session, today, queuedCount, failedCount, drafts, otherAccounts,
+      session, today, queuedCount, failedCount, drafts, lostAccounts,
       summaries: new Map(trackers.map(({id}, index) => [id, summaries[index]])),
       listed: listed.slice(0, listLimit),
       hasMore: listed.length > listLimit,

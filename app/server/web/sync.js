@@ -175,7 +175,10 @@ async function downloadTrackers(session) {
   if (status !== 200)
     throw new Problem(status === 422 ? 'tooManyTrackers' : 'unreachable');
   /** @type {Partial<Session>} */
-  const changes = {state: 'active', trackers, canRead, dayStartHour, serverTime: time};
+  const changes = {trackers, canRead, dayStartHour, serverTime: time};
+  // The token is valid again if the operator has put the right database back. A request that started before the 401 does not show that.
+  if (session.state === 'revoked')
+    changes.state = 'active';
   if (session.state === 'revoked' || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
     // The cause of a rejection may have ended, such as a tracker that the server had lost.
     for (const entry of await store.loadEntries(session.accountId, ['rejected'])) {
@@ -190,6 +193,22 @@ async function downloadTrackers(session) {
   const clockErrorMs = Date.now() - time;
   await store.updateSession(session, changes);
   return {canRead, dayStartHour, clockErrorMs};
+}
+
+/**
+ * Stores which earlier accounts with the username of `session` the server has lost. The name of a deleted account
+ * can now belong to another user.
+ * @param {Session} session
+ */
+async function findLostAccounts(session) {
+  const lostAccountIds = [...session.lostAccountIds ?? []];
+  for (const accountId of (await store.loadNamesakeIds(session)).filter(id => !lostAccountIds.includes(id))) {
+    const {status, json} = await send(session, 'GET', `accounts/${accountId}`);
+    if (status === 200 && json.isLost) {
+      lostAccountIds.push(accountId);
+      await store.updateSession(session, {lostAccountIds});
+    }
+  }
 }
 
 /**
@@ -219,6 +238,8 @@ export class SyncLoop {
   /** Verification reads all entries, so a round after a tap skips it. */
   #isVerificationDue = true;
   #wake = () => {};
+  /** @type {string | undefined} The token of the session that `state` describes. */
+  #token;
 
   /** Requests a round that sends the queue. */
   sendNow() {
@@ -258,13 +279,17 @@ export class SyncLoop {
 
   async #syncOnce() {
     const session = await store.loadSession();
+    if (session?.token !== this.#token) {
+      this.#token = session?.token;
+      this.state = 'starting';
+    }
     if (!session)
       return;
     const {canRead, dayStartHour, clockErrorMs} = await downloadTrackers(session);
     this.clockErrorMs = clockErrorMs;
     if (this.#isVerificationDue) {
       this.#isVerificationDue = false;
-      await verify(session).catch(error => {
+      await findLostAccounts(session).then(() => verify(session)).catch(error => {
         this.#isVerificationDue = true;
         throw error;
       });

@@ -129,10 +129,13 @@ interface Overview {
 }
 
 interface Session {
+  /** The page shows nothing of a revoked session, because another user may now have the phone. */
   state: 'active' | 'revoked';
   accountId: string;
   username: string;
   token: string;
+  /** The earlier accounts with this username that the server has lost. Only their entries can be moved or saved. */
+  lostAccountIds?: string[];
   /** Absent until the first download. */
   trackers?: Tracker[];
   canRead?: boolean;
@@ -176,9 +179,8 @@ interface Draft {
   editedTime?: string;
 }
 
-interface OtherAccount {
+interface LostAccount {
   accountId: string;
-  username: string;
   entryCount: number;
 }
 

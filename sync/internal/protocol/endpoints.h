@@ -25,6 +25,7 @@ inline constexpr const char *entries = "/v1/entries";
 inline constexpr const char *readings = "/v1/readings";
 inline constexpr const char *pairings = "/v1/pairings";
 inline constexpr const char *phoneSession = "/v1/phone/session";
+inline constexpr const char *phoneAccounts = "/v1/phone/accounts";
 inline constexpr const char *phoneDefinitions = "/v1/phone/definitions";
 inline constexpr const char *phoneOverview = "/v1/phone/overview";
 inline constexpr const char *phoneEntries = "/v1/phone/entries";

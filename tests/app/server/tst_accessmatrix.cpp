@@ -52,6 +52,8 @@ const QList<RouteRow> matrix = {
     {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401 403", encodeApiTokenRequest({u"new"_s})},
     {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401 403"},
     {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401 403", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
+    {"DELETE /v1/phone/session",                    "204 401 401 401 401 403 403 204 204 403 204 401 204"},
+    {"GET /v1/phone/accounts/{id}",                 "200 401 401 401 401 403 403 403 200 403 200 401 200"},
     {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401 200"},
     {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401 201", phoneEntryJson(entryOne)},
     {"GET /v1/phone/overview",                      "200 401 401 401 401 403 403 403 200 403 403 401 200"},
@@ -189,6 +191,7 @@ private Q_SLOTS:
                 .replace("{name}", "notes")
                 .replace("{file}", "")
                 .replace("/v1/phone/overview", overviewTarget(serverDate(fixture)))
+                .replace("accounts/{id}", QByteArray("accounts/" + newId))
                 .replace("entries/{id}", QByteArray("entries/" + newId))
                 .replace("{id}", route.contains("tokens") ? m_tokenId : m_deviceId);
         ServerRequest request = authenticated(

@@ -416,6 +416,7 @@ private:
              simpleCreation("s1"),
              requestAsAnn("POST", "/v1/pairings", encodePairingRequest({u"phone"_s, {u"trackers"_s}})),
              phoneSessionRequest(createPairing(m_fixture, m_ann).code),
+             requestAsAnn("GET", "/v1/phone/accounts/" + m_ann.accountId),
              requestAsAnn("GET", "/v1/phone/definitions"),
              phoneCreation("p1", entryOne),
              phoneCreation("p2", entryTwo),
@@ -530,11 +531,15 @@ private:
         sendAndValidate(remove("k19", "\"1\"", reading["id"_L1].toString().toLatin1()));
         sendAndValidate(readingRequest("1"));
         sendAndValidate(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"cem"_s, secret, {}})));
-        const ServerRequest signOut = authenticated(jsonRequest("DELETE", "/v1/sessions/current", {}), m_ann);
-        for (const ServerRequest &invalid : invalidVariants(signOut, before))
-            sendAndValidate(invalid);
-        sendWithApiTokens(signOut);
-        sendAndValidate(signOut);
+        const TestAccount phone = pairPhone(m_fixture, createPairing(m_fixture, m_ann));
+        for (const ServerRequest &signOut :
+             {authenticated(jsonRequest("DELETE", "/v1/phone/session", {}), phone),
+              requestAsAnn("DELETE", "/v1/sessions/current")}) {
+            for (const ServerRequest &invalid : invalidVariants(signOut, before))
+                sendAndValidate(invalid);
+            sendWithApiTokens(signOut);
+            sendAndValidate(signOut);
+        }
     }
 
     const QString secret = u"a long secret"_s;

@@ -99,6 +99,38 @@ private Q_SLOTS:
         QCOMPARE(add("k").status, 401);
     }
 
+    void signOutRevokesOnlyThatPhone()
+    {
+        const TestAccount other = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann));
+        const auto send = [this](const char *method, const char *target, const TestAccount &caller) {
+            return m_fixture->send(authenticated(jsonRequest(method, target, {}), caller)).status;
+        };
+        QCOMPARE(send("DELETE", "/v1/phone/session", m_phone), 204);
+        QCOMPARE(send("GET", "/v1/phone/definitions", m_phone), 401);
+        QCOMPARE(send("GET", "/v1/phone/definitions", other), 200);
+        QCOMPARE(send("GET", "/v1/phone/definitions", m_ann), 200);
+    }
+
+    void onlyUnknownAccountIsLost()
+    {
+        const auto stateOf = [this](const QByteArray &accountId) {
+            const ServerRequest request = jsonRequest("GET", "/v1/phone/accounts/" + accountId, {});
+            return m_fixture->send(authenticated(request, m_phone)).body;
+        };
+        const TestAccount removed = signUp(*m_fixture, u"bob"_s);
+        QVERIFY(m_fixture->service().removeAccount(u"bob"_s));
+        const TestAccount deleted = signUp(*m_fixture, u"bob"_s);
+        const ServerRequest deletion =
+            jsonRequest("POST", "/v1/accounts/me/deletion", encodeAccountDeletion(u"a long secret"_s));
+        QCOMPARE(m_fixture->send(authenticated(deletion, deleted)).status, 204);
+        const TestAccount existing = signUp(*m_fixture, u"bob"_s);
+        QVERIFY(m_fixture->service().purge());
+
+        for (const TestAccount &account : {removed, deleted, existing})
+            QCOMPARE(stateOf(account.accountId), R"({"isLost":false})");
+        QCOMPARE(stateOf("33333333-3333-4333-8333-333333333333"), R"({"isLost":true})");
+    }
+
     void listsGrantedTrackers()
     {
         QCOMPARE(listedNames(m_phone), u"Blood Pressure mood plain weight"_s);

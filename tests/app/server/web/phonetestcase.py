@@ -95,6 +95,18 @@ class PhoneTestCase(unittest.TestCase):
         shutil.copy(self.folder / 'backup', self.server.database)
         self.server.start()
 
+    def save_file(self, button='.saveFile'):
+        # WebDriver has no access to downloads, so catch the file on its way there.
+        self.phone.evaluate('''{
+            URL.createObjectURL = blob => (window.savedFile = blob, "#");
+            HTMLAnchorElement.prototype.click = function () { window.savedName = this.download; };
+        }''')
+        self.phone.tap(button)
+        wait_for(lambda: self.phone.evaluate('window.savedName?.endsWith(".json")'))
+        path = self.folder / 'phone.json'
+        path.write_text(self.phone.evaluate('savedFile.text()'))
+        return path
+
     def expect_synced(self, *values):
         wait_for(self.computer.values, list(values))
         self.phone.expect_badges('synced ' * len(values))

@@ -212,8 +212,10 @@ class OverviewTest(PhoneTestCase):
         self.revoke_phone()
         self.phone.sync()
         self.expect_no_private_entry()
+        self.phone.pair(self.computer.link())
+        self.phone.tap('.draft button')
         self.phone.save()
-        self.phone.expect_badges('pending')
+        self.phone.expect_badges('synced')
 
     def test_shows_nothing_in_other_account_or_without_grant(self):
         self.show_private_entry()

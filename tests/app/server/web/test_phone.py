@@ -399,9 +399,11 @@ class RecordingTest(PhoneTestCase):
                          [('Cash', 'EUR'), ('Body', 'lb'), ('Body', 'kg')])
 
     def test_revoked_phone_keeps_entries_and_accepts_typed_code(self):
+        self.go_offline()
         self.revoke_phone()
         self.phone.record(71)
-        self.phone.tap('#revoked a')
+        self.go_online()
+        wait_for(lambda: self.phone.shows('#revoked'))
         self.phone.tap('#code')
         self.phone.press('wrong\n')
         self.phone.expect_text('#pairing-error', 'expired or was already used')

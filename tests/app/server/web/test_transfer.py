@@ -2,7 +2,7 @@
 
 import json
 
-from fixture import Computer, numbers_of, wait_for
+from fixture import Computer, numbers_of
 from phonetestcase import PhoneTestCase
 
 
@@ -21,18 +21,6 @@ class TransferTest(PhoneTestCase):
     def move(self, accept):
         self.phone.tap('.move')
         return self.phone.answer(accept)
-
-    def save_file(self, button='.saveFile'):
-        # WebDriver has no access to downloads, so catch the file on its way there.
-        self.phone.evaluate('''{
-            URL.createObjectURL = blob => (window.savedFile = blob, "#");
-            HTMLAnchorElement.prototype.click = function () { window.savedName = this.download; };
-        }''')
-        self.phone.tap(button)
-        wait_for(lambda: self.phone.evaluate('window.savedName?.endsWith(".json")'))
-        path = self.folder / 'phone.json'
-        path.write_text(self.phone.evaluate('savedFile.text()'))
-        return path
 
     def test_moves_entries_after_confirmation_without_duplicates(self):
         self.lose_database()
