@@ -20,7 +20,7 @@ import uuid
 from typing import NamedTuple
 
 SCHEMA = """
-PRAGMA journal_mode = WAL;
+PRAGMA journal_mode = DELETE; -- In WAL mode, two writers can lose commits before SQLite 3.51.3.
 CREATE TABLE IF NOT EXISTS records (
     account TEXT, collection TEXT, id TEXT, version INTEGER NOT NULL,
     fields TEXT,                    -- JSON; NULL in a tombstone
@@ -300,6 +300,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         """Serves one connection on its own thread, with its own database connection."""
         with contextlib.closing(sqlite3.connect(self.server.database, timeout=10)) as self.db:
             self.db.row_factory = sqlite3.Row
+            self.db.execute("PRAGMA synchronous = EXTRA")  # A commit survives a power failure.
             with contextlib.suppress(ConnectionError):  # The client retries if it misses the response.
                 super().handle()
 
@@ -375,8 +376,8 @@ def main():
     parser.add_argument("--port", type=int, default=8640, metavar="N", help="default: 8640; 0 picks a free port")
     arguments = parser.parse_args()
     try:
-        db = sqlite3.connect(arguments.database)  # Stays open, because closing the last connection is slow.
-        db.executescript(SCHEMA)
+        with contextlib.closing(sqlite3.connect(arguments.database)) as db:
+            db.executescript(SCHEMA)
         server = Server(("127.0.0.1", arguments.port), Handler)
     except (sqlite3.Error, OSError, OverflowError) as error:
         sys.exit(f"Cannot serve {arguments.database} on port {arguments.port}: {error}")

@@ -19,8 +19,8 @@ constexpr qint64 leaseDurationMs = 15'000; // Longer than the request timeout.
 constexpr qint64 maxBackoffMs = 60'000;
 
 constexpr const char *setupStatements[] = {
-    "PRAGMA journal_mode = WAL", // The window can read while the worker writes.
-    "PRAGMA synchronous = FULL", // A commit survives a power failure.
+    "PRAGMA journal_mode = TRUNCATE", // In WAL mode, two writers can lose commits before SQLite 3.51.3.
+    "PRAGMA synchronous = FULL",      // A commit survives a power failure.
     R"(CREATE TABLE IF NOT EXISTS session (
            id INTEGER PRIMARY KEY CHECK (id = 1), server TEXT, account_id TEXT, username TEXT, token TEXT))",
     R"(CREATE TABLE IF NOT EXISTS entries (
