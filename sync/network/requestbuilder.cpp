@@ -133,7 +133,8 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
     for (const Collection &collection : schema.collections)
         names.append(collection.name);
     QUrlQuery query;
-    query.addQueryItem(u"cursor"_s, QString::fromLatin1(QUrl::toPercentEncoding(cursor)));
+    const QString encoded = QString::fromLatin1(QUrl::toPercentEncoding(cursor));
+    query.addQueryItem(u"cursor"_s, encoded.size() <= maxCursorLength ? encoded : u""_s);
     query.addQueryItem(u"limit"_s, QString::number(limit));
     query.addQueryItem(u"wait"_s, QString::number(longPollTimeout.count()));
     query.addQueryItem(u"collections"_s, names.join(QLatin1Char(',')));

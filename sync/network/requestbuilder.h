@@ -20,8 +20,11 @@ TransportRequest operationRequest(const Account &account, const Operation &opera
 TransportRequest batchRequest(const Account &account, const QList<Lease> &leases, const QString &accessToken);
 /// Returns a `GET /v1/receipts` request for the outcome of operation \p id.
 TransportRequest receiptRequest(const Account &account, const OperationId &id, const QString &accessToken);
+/// The maximum length of a cursor after percent-encoding. Common proxies refuse a request line of 8 KiB.
+constexpr qsizetype maxCursorLength = 4096;
+
 /// Returns a `GET /v1/changes` request for all collections of \p schema. It starts at \p cursor, or at the
-/// beginning if \p cursor is empty.
+/// beginning if \p cursor is empty or exceeds maxCursorLength.
 ///
 /// The page has at most \p limit changes, and omits the change numbers in \p skipped. The request timeout is
 /// extended by \p longPollTimeout.

@@ -436,6 +436,9 @@ Validated<ChangePage> readFeedPage(const Schema &schema, const TransportReply &r
         return RuleViolation{rule::feedPage, error};
     if (page->nextCursor.isEmpty())
         return RuleViolation{rule::feedPage, u"/nextCursor is empty"_s};
+    if (QUrl::toPercentEncoding(page->nextCursor).size() > maxCursorLength)
+        return RuleViolation{rule::feedPage,
+                             u"/nextCursor exceeds the limit of %1 characters"_s.arg(maxCursorLength)};
     if (page->hasMore && page->changes.empty())
         return RuleViolation{rule::feedPage, u"the page is empty although /hasMore is true"_s};
     if (page->hasMore && page->nextCursor == cursor)

@@ -31,6 +31,8 @@ constexpr QLatin1StringView protocolVersionMember("protocolVersion");
 
 /// Far longer than any valid token. Limits the amount of data that the server hashes.
 constexpr int maximumTokenCodePoints = 512;
+/// A proxy refuses every request with a longer token, but not with the 401 that would replace the token.
+constexpr int maxReceivedTokenLength = 16'384;
 
 AccountResource readAccount(ObjectReader &members)
 {
@@ -40,11 +42,11 @@ AccountResource readAccount(ObjectReader &members)
 SessionResource readSession(ObjectReader &members)
 {
     SessionResource session;
-    session.accessToken = members.text(accessToken);
+    session.accessToken = members.text(accessToken, maxReceivedTokenLength);
     if (members.text(tokenType).compare(bearer, Qt::CaseInsensitive) != 0)
         members.reject(tokenType, u"must be Bearer"_s);
     session.expiresIn = std::chrono::seconds(members.integer(expiresIn));
-    session.refreshToken = members.text(refreshToken);
+    session.refreshToken = members.text(refreshToken, maxReceivedTokenLength);
     if (const JsonValue *object = members.object(account)) {
         ObjectReader reader(*object);
         session.account = readAccount(reader);

@@ -293,6 +293,45 @@ private Q_SLOTS:
         QCOMPARE(fixture().pullTransport->request(0).url.query().contains(QLatin1String("one.2")), true);
     }
 
+    void refusesCursorBeyondLimit_data()
+    {
+        QTest::addColumn<QByteArray>("cursor");
+        QTest::addColumn<bool>("isAccepted");
+        QTest::newRow("at the limit") << QByteArray(4096, 'a') << true;
+        QTest::newRow("70 kB") << QByteArray(70'000, 'a') << false;
+        QTest::newRow("long after encoding") << QByteArray(1400, '/') << false;
+    }
+
+    void refusesCursorBeyondLimit()
+    {
+        QFETCH(const QByteArray, cursor);
+        QFETCH(const bool, isAccepted);
+        addRemoteEntries(5);
+        int requestCount = 0;
+        m_respond = [&](const TransportRequest &request) {
+            return ++requestCount == 1 ? serverReply(200, encodeChangePage({{}, QString::fromLatin1(cursor)}))
+                                       : changePageBehindProxy(request);
+        };
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(fixture().status.lastErrorDetail.contains(QLatin1String("limit of 4096")), !isAccepted);
+        fixture().worker->syncNow();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 5);
+    }
+
+    void replacesStoredCursorBeyondLimit()
+    {
+        addRemoteEntries(5);
+        QVERIFY(execute(*openDatabase(fixture().path(), daybookSchema()).value(),
+                        QStringLiteral("UPDATE accounts SET change_cursor = ? WHERE signed_in"),
+                        QString(70'000, u'a')));
+        m_respond = [this](const TransportRequest &request) { return changePageBehindProxy(request); };
+        fixture().start();
+        fixture().serve();
+        QCOMPARE(localEntryCount(), 5);
+    }
+
     void resyncsAfterServerRestore()
     {
         addRemoteEntries(3);
@@ -366,6 +405,11 @@ private:
             entry.fields = fieldsWith(0);
             m_changes.append({entryCollection(), entry});
         }
+    }
+
+    TransportReply changePageBehindProxy(const TransportRequest &request) const
+    {
+        return request.url.toEncoded().size() > 8192 ? foreignReply(414, "<html>") : changePage(request);
     }
 
     /// Responds like the change feed, with two changes per page.

@@ -470,6 +470,8 @@ void TestMessages::rejectsInvalidSessions_data()
         QTest::addRow("%s -> %s", from, to) << QByteArray(from) << QByteArray(to);
     };
     row("Bearer", "MAC");
+    QTest::newRow("long access token")
+        << QByteArray(R"("access")") << QByteArray(16'385, 'a').prepend('"').append('"');
     row("3600", "-1");
     row("3600", "\"3600\"");
     row(R"("accountId":"12",)", "");
