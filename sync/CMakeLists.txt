@@ -1,4 +1,4 @@
-# Value types and pure functions. Depends only on Qt Core.
+# Value types, pure functions and file locks. Depends only on Qt Core.
 add_library(daybook_core STATIC
   core/clock.cpp core/clock.h
   core/decimal.cpp core/decimal.h
@@ -26,6 +26,8 @@ add_library(daybook_core STATIC
   internal/outputcheck.cpp internal/outputcheck.h
   internal/text.cpp internal/text.h
   internal/textsearch.cpp internal/textsearch.h
+  internal/locks/databaselock.cpp internal/locks/databaselock.h
+  internal/locks/filelock.cpp internal/locks/filelock.h
   internal/testhooks/failpoint.cpp internal/testhooks/failpoint.h
   internal/testhooks/inactivehooks.cpp
   internal/testhooks/passwordhashcost.h
@@ -213,7 +215,7 @@ else()
 endif()
 
 daybook_add_moc(daybook_core daybook_store daybook_client)
-daybook_isolate_windows_sources(internal/filesystem.cpp storage/sql/turnstile.cpp)
+daybook_isolate_windows_sources(internal/filesystem.cpp internal/locks/filelock.cpp storage/sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 
 add_subdirectory(management)

@@ -121,13 +121,19 @@ Result<std::unique_ptr<Version2File>> Version2File::open(const QString &path, co
     const Error unknown =
         file->fileError(tr("The file %1 is not from Daybook 2.0, and was not modified. Open a file of "
                            "version 1.0 with version 2.0 first, and restore a later backup instead."));
-    // Closing a file of the open database outside SQLite would release the locks of this process.
+    // The open database and its snapshots have a later format.
     if (QFileInfo(path).canonicalFilePath().startsWith(databasePath))
         return unknown;
     TRY(file->openCopy());
     TRY_ASSIGN(const QVariant version, file->selectValue(u"PRAGMA user_version"_s));
     if (version.toInt() != version2Schema)
         return unknown;
+    // Version 2.0 has only ordinary tables. Reading a view in place of a table could take forever.
+    for (const QString &sql :
+         {u"PRAGMA writable_schema = ON"_s,
+          u"DELETE FROM sqlite_schema WHERE lower(type) <> 'index' AND sql NOT LIKE 'CREATE TABLE %'"_s,
+          u"PRAGMA writable_schema = RESET"_s})
+        TRY(file->selectValue(sql));
     TRY_ASSIGN(const QVariant verdict, file->selectValue(u"PRAGMA integrity_check(1)"_s));
     if (verdict.toString() != "ok"_L1)
         return file->damageError();

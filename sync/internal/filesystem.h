@@ -28,8 +28,14 @@ bool syncFolder(const QString &path);
 /// know the user by another name, or on a file system without such lists.
 DAYBOOKSYNC_EXPORT bool restrictToOwner(QFileDevice &file);
 
-/// Returns true if \p path is on a Windows network share, including a mapped drive. Always false on Unix.
+/// Returns true if \p path is on a Windows network share, including a mapped drive. Always false on Unix,
+/// where DatabaseLock refuses a second computer instead.
 bool isNetworkPath(const QString &path);
+
+namespace storecode {
+/// Another computer uses the database, or could use it unnoticed. The kind is StoreUnavailable.
+constexpr QLatin1StringView otherComputer("DATABASE_ON_OTHER_COMPUTER");
+} // namespace storecode
 
 /// Returns \p path in a form that is suitable for hashing: in lowercase on Windows, and otherwise unchanged.
 inline QString foldPathCase(const QString &path) { return isWindows ? path.toLower() : path; }

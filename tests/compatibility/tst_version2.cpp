@@ -514,6 +514,18 @@ private Q_SLOTS:
         QVERIFY(entriesInOldForm(laptop()).isEmpty());
     }
 
+    void refusesEndlessViewInPlaceOfTable()
+    {
+        for (const QString &sql :
+             {u"ALTER TABLE entries RENAME TO hidden"_s,
+              u"CREATE VIEW entries AS WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) "
+              "SELECT hidden.* FROM n CROSS JOIN hidden"_s})
+            QVERIFY(modifySqliteFile(oldDatabase(laptop()), sql) >= 0);
+        const ProcessResult result = laptop().runCli({u"convert"_s});
+        QVERIFY2(result.exitCode == 2 && result.errorOutput.contains("damaged"),
+                 result.description().constData());
+    }
+
     void erasesOldFilesOnlyOnRequest()
     {
         const QString snapshots = snapshotFolder(oldDatabase(laptop()));

@@ -1,8 +1,6 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 
-#include <QDir>
-
 namespace daybook::tst_leaserecovery {
 
 /// Tests that the leases of a killed process are reclaimed before they expire. tst_multiprocess covers
@@ -42,7 +40,6 @@ private Q_SLOTS:
         QCOMPARE(operationAttempts(m_system->operations(m_id), 0).size(), 2);
         const QHash<QString, SystemFixture::ServerEntry> expected = {{m_id, {1000, 1, false}}};
         QCOMPARE(m_system->serverEntries(), expected);
-        QCOMPARE(QDir(m_system->client.dataFolder()).entryList({QStringLiteral("*.owner-*")}), QStringList());
     }
 
     void runningAppReclaimsLeaseOfKilledProcess()

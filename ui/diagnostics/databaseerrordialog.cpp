@@ -65,7 +65,7 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
     default: break;
     }
     const QString summary = DatabaseErrorDialog::tr("The database cannot be opened.");
-    if (isNetworkPath(folder))
+    if (error.code == storecode::otherComputer)
         return {summary, error.detail + u'.'};
     return {summary, DatabaseErrorDialog::tr(
                          "Check that this folder exists and is readable and writable, then try again:\n%1")

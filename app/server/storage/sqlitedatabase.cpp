@@ -1,5 +1,6 @@
 #include "app/server/storage/sqlitedatabase.h"
 
+#include "sync/internal/locks/databaselock.h"
 #include "sync/internal/logging.h"
 
 #include <QDir>
@@ -8,6 +9,7 @@
 
 #include <sqlite3.h>
 
+#include <functional>
 #include <utility>
 
 namespace daybook::server {
@@ -37,7 +39,8 @@ Error openError(sqlite3 *connection)
 /// Logs the result \p code of \p sql and classifies it.
 Failure classifySqliteError(sqlite3 *connection, int code, const char *sql)
 {
-    qCWarning(lcServer, "Statement failed (%s): %s", sqlite3_errmsg(connection), sql);
+    const char *reason = code == SQLITE_BUSY ? sqlite3_errstr(code) : sqlite3_errmsg(connection);
+    qCWarning(lcServer, "Statement failed (%s): %s", reason, sql);
     switch (code) {
     case SQLITE_ERROR:
     case SQLITE_TOOBIG:
@@ -69,19 +72,25 @@ void octetLength(sqlite3_context *context, int /*count*/, sqlite3_value **argume
     sqlite3_result_int(context, sqlite3_value_bytes(*arguments));
 }
 
-/// Steps through a bound statement, and resets it on destruction.
+/// Steps through a bound statement. The destructor resets the statement, and then calls `onReset`.
 class SqliteResultSet final : public ResultSet
 {
 public:
     explicit SqliteResultSet(Failure failure) : m_failure(failure) {}
-    SqliteResultSet(const Database &database, sqlite3_stmt *statement)
+    SqliteResultSet(const Database &database, sqlite3_stmt *statement, std::function<void()> onReset)
         : m_database(&database),
-          m_statement(statement)
+          m_statement(statement),
+          m_onReset(std::move(onReset))
     {
         step();
         m_hasAffectedRows = !m_failure && sqlite3_changes(sqlite3_db_handle(m_statement)) > 0;
     }
-    ~SqliteResultSet() override { sqlite3_reset(m_statement); }
+    ~SqliteResultSet() override
+    {
+        sqlite3_reset(m_statement);
+        if (m_onReset)
+            m_onReset();
+    }
 
     bool next() override
     {
@@ -114,6 +123,7 @@ private:
 
     const Database *m_database = nullptr;
     sqlite3_stmt *m_statement = nullptr;
+    std::function<void()> m_onReset;
     std::optional<Failure> m_failure;
     bool m_isBeforeFirstRow = true;
     bool m_hasRow = false;
@@ -141,6 +151,12 @@ Result<void> createPrivateFile(const QString &path)
 
 } // namespace
 
+SqliteDatabase::SqliteDatabase(std::unique_ptr<DatabaseLock> lock)
+    : Database(Writers::Single),
+      m_lock(std::move(lock))
+{
+}
+
 Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, OpenMode mode)
 {
     const bool isReadOnly = mode == OpenMode::ReadOnly;
@@ -148,7 +164,11 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
         return Error{ErrorKind::NotFound, u"The database file does not exist."_s};
     if (!isReadOnly)
         TRY(createPrivateFile(path));
-    std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
+    auto lock = DatabaseLock::acquire(path, Milliseconds(sqliteBusyTimeoutMs));
+    if (!lock)
+        return Error{ErrorKind::StoreUnavailable,
+                     u"Cannot open the database: %1."_s.arg(lock.error().detail)};
+    std::unique_ptr<SqliteDatabase> database(new SqliteDatabase(*std::move(lock)));
     sqlite3 *&connection = database->m_connection;
     const int access = isReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE;
     const int flags = SQLITE_OPEN_NOMUTEX | access;
@@ -196,9 +216,29 @@ std::unique_ptr<ResultSet> SqliteDatabase::query(const char *sql, std::span<cons
     }
     for (std::size_t i = 0; i < values.size() && code == SQLITE_OK; ++i)
         code = bindValue(statement, static_cast<int>(i) + 1, values[i]);
+    if (code == SQLITE_OK)
+        code = lockForWriting(statement);
     if (code != SQLITE_OK)
         return std::make_unique<SqliteResultSet>(classifySqliteError(m_connection, code, sql));
-    return std::make_unique<SqliteResultSet>(*this, statement);
+    return std::make_unique<SqliteResultSet>(*this, statement, [this] { unlockIfFinished(); });
+}
+
+int SqliteDatabase::lockForWriting(sqlite3_stmt *statement)
+{
+    // `VACUUM INTO` counts as a write, but must not block the writers during a backup.
+    if (m_hasWriteLock || sqlite3_stmt_readonly(statement) != 0 ||
+        sqlite3_db_readonly(m_connection, "main") != 0)
+        return SQLITE_OK;
+    m_hasWriteLock = m_lock->tryLockForWriting(Milliseconds(sqliteBusyTimeoutMs));
+    return m_hasWriteLock ? SQLITE_OK : SQLITE_BUSY;
+}
+
+void SqliteDatabase::unlockIfFinished()
+{
+    if (m_hasWriteLock && sqlite3_txn_state(m_connection, "main") != SQLITE_TXN_WRITE) {
+        m_lock->unlockForWriting();
+        m_hasWriteLock = false;
+    }
 }
 
 std::optional<int> SqliteDatabase::schemaVersion()

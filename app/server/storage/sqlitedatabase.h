@@ -7,10 +7,14 @@
 struct sqlite3;
 struct sqlite3_stmt;
 
+namespace daybook {
+class DatabaseLock;
+}
+
 namespace daybook::server {
 
 /// An SQLite connection with WAL, `synchronous=FULL` and foreign keys. Only one transaction can write at a
-/// time.
+/// time. It holds the write lock of DatabaseLock, as does a checkpoint.
 class SqliteDatabase final : public Database
 {
 public:
@@ -29,11 +33,18 @@ public:
     bool endMigration(int version) override;
 
 private:
-    SqliteDatabase() : Database(Writers::Single) {}
+    explicit SqliteDatabase(std::unique_ptr<DatabaseLock> lock);
+
+    /// Takes the write lock if \p statement needs it. Returns an SQLite result code.
+    int lockForWriting(sqlite3_stmt *statement);
+    /// Releases the write lock if the transaction has ended.
+    void unlockIfFinished();
 
     /// The progress handler. Returns 1 to interrupt the current statement of \p database.
     static int shouldInterrupt(void *database);
 
+    std::unique_ptr<DatabaseLock> m_lock;
+    bool m_hasWriteLock = false;
     sqlite3 *m_connection = nullptr;
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever}; ///< of the latest statement
     QHash<QByteArray, sqlite3_stmt *> m_statements;     ///< by SQL text

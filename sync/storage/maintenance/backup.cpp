@@ -61,8 +61,7 @@ Error toBackupError(const Error &error, const QString &path)
     }
 }
 
-/// Returns true if \p path is the database or one of its WAL files. Closing such a file outside SQLite would
-/// release the locks of this process.
+/// Returns true if \p path is the database or one of its WAL files.
 bool isDatabaseFile(const QString &path, const QString &databasePath)
 {
     return std::ranges::any_of(std::array{""_L1, "-wal"_L1, "-shm"_L1}, [&](QLatin1StringView suffix) {
@@ -125,13 +124,14 @@ Result<qint64> fillBackup(std::unique_ptr<Connection> connection, const Schema &
 {
     TRY_ASSIGN(const int version, connection->userVersion());
     TRY(execute(*connection, u"ATTACH ? AS backup"_s, path));
-    // Transaction::begin() would also lock the source for writing.
     for (const QString &sql :
          {u"PRAGMA foreign_keys = OFF"_s, u"PRAGMA backup.journal_mode = MEMORY"_s,
-          u"PRAGMA backup.synchronous = FULL"_s, u"PRAGMA backup.auto_vacuum = INCREMENTAL"_s, u"BEGIN"_s,
-          u"PRAGMA backup.application_id = %1"_s.arg(storeApplicationId),
-          u"PRAGMA backup.user_version = %1"_s.arg(version)})
+          u"PRAGMA backup.synchronous = FULL"_s, u"PRAGMA backup.auto_vacuum = INCREMENTAL"_s})
         TRY(execute(*connection, sql));
+    // A Transaction would also lock the source for writing.
+    TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
+    TRY(execute(*connection, u"PRAGMA backup.application_id = %1"_s.arg(storeApplicationId)));
+    TRY(execute(*connection, u"PRAGMA backup.user_version = %1"_s.arg(version)));
     TRY(copyDefinitions(*connection, "TABLE"_L1));
     TRY(copyAccountRows(*connection, account));
     TRY(progress.report({.fraction = 0.3}));

@@ -57,9 +57,7 @@ Result<void> eraseFromSnapshots(const DatabaseHandle &database,
         TRY_ASSIGN(const auto connection, openDatabaseCopy(snapshot.path, database.schema));
         TRY(erase(*connection));
         TRY(execute(*connection, u"VACUUM"_s));
-        // Leaving WAL mode removes the WAL, and fails while another process has the snapshot open.
-        TRY(selectOne(*connection, u"PRAGMA journal_mode = DELETE"_s, readText));
-        return {};
+        return connection->leaveWalMode();
     };
     for (const Snapshot &snapshot : listSnapshots(database.path)) {
         auto erased = eraseFrom(snapshot);
@@ -78,6 +76,15 @@ Result<std::unique_ptr<Connection>> openDatabaseCopy(const QString &path, const 
         return Error{ErrorKind::StoreUnavailable, u"the file %1 does not exist"_s.arg(path)};
     };
     TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, failIfMissing));
+    TRY(checkTables(*connection, u"main"_s, schema));
+    // Daybook has no triggers, and those of a foreign file could run forever.
+    TRY_ASSIGN(
+        const auto triggers,
+        selectAll(*connection,
+                  u"SELECT printf('DROP TRIGGER \"%w\"', name) FROM sqlite_schema WHERE type = 'trigger'"_s,
+                  readText));
+    for (const QString &statement : triggers)
+        TRY(execute(*connection, statement));
     TRY(migrate(*connection, schema));
     return connection;
 }

@@ -2,6 +2,7 @@
 
 #include "sync/core/result.h"
 #include "sync/internal/filesystem.h"
+#include "sync/internal/locks/databaselock.h"
 #include "sync/storage/integrity/btreescanner.h"
 #include "sync/storage/integrity/queuerepair.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
@@ -314,6 +315,19 @@ Result<void> checkVersionReadOnly(Connection &connection, const QString &damaged
     return isHeaderIntact ? checkSchemaVersion(damaged, *version, latestSchemaVersion) : Result<void>();
 }
 
+/// Keeps all connections from the file \p path while the result exists. Returns null on Windows, where the
+/// lock of SQLite suffices, and a further handle would prevent replacing the file.
+Result<std::unique_ptr<DatabaseLock>> excludeConnections(const QString &path)
+{
+    if (isWindows)
+        return std::unique_ptr<DatabaseLock>();
+    constexpr std::chrono::seconds timeout(5);
+    TRY_ASSIGN(auto lock, DatabaseLock::acquire(path, timeout));
+    if (!lock->tryLockExclusively(timeout))
+        return busyError();
+    return lock;
+}
+
 /// Attaches the damaged file with an exclusive lock that lasts until the connection closes.
 Result<void> attachDamagedDatabase(Connection &connection, const QString &damaged)
 {
@@ -354,6 +368,7 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
     TRY_ASSIGN(recovered.connection, createEmptyDatabase(path));
     Connection &connection = *recovered.connection;
     TRY(attachDamagedDatabase(connection, damaged));
+    TRY(checkTables(connection, u"damaged"_s, schema));
     for (const auto &setting : {u"PRAGMA main.synchronous = NORMAL"_s, u"PRAGMA foreign_keys = OFF"_s})
         TRY(execute(connection, setting));
     const Schema stored = storedSchema(connection, schema);
@@ -489,6 +504,7 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database, const Pro
     TRY_ASSIGN(const bool exists, fileExists(database.path));
     if (exists ? !QFileInfo(database.path).isFile() : listSnapshots(database.path).isEmpty())
         return Error{ErrorKind::StoreUnavailable, u"the file %1 does not exist"_s.arg(database.path)};
+    TRY_ASSIGN(const auto lock, excludeConnections(database.path));
     const QTemporaryDir directory(Connection::temporaryNameTemplate(database.path));
     if (!directory.isValid())
         return Error{ErrorKind::StoreReadOnly, u"cannot create a temporary folder next to %1: %2"_s.arg(
@@ -522,7 +538,7 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database, const Pro
     report.unsyncedCount = count("WHERE sync_state BETWEEN 1 AND 6");
     if (copied.lost)
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
-    TRY(selectFirst(connection, u"PRAGMA main.journal_mode = DELETE"_s, readText));
+    TRY(connection.leaveWalMode());
     TRY(connection.ioStatus());
     TRY(progress.check());
     TRY_ASSIGN(const auto backupPath,

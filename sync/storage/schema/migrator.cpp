@@ -5,6 +5,7 @@
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/connection.h"
+#include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 
@@ -66,6 +67,27 @@ Result<void> createDatabase(Connection &connection, const Schema &schema)
                 TRY(execute(connection, statement));
         return connection.setUserVersion(latestSchemaVersion);
     });
+}
+
+Result<void> checkTables(Connection &connection, const QString &database, const Schema &schema)
+{
+    TRY_ASSIGN(
+        const auto names,
+        selectAll(connection,
+                  u"SELECT lower(name) FROM %1.sqlite_schema "
+                  "WHERE lower(type) IN ('table', 'view') AND sql NOT LIKE 'CREATE TABLE %'"_s.arg(database),
+                  readText));
+    // Users may add views of their own, which the snapshots then contain.
+    for (const QString &name : names) {
+        TRY_ASSIGN(const auto mainTable, selectFirst(connection,
+                                                     u"SELECT 1 FROM main.sqlite_schema "
+                                                     "WHERE lower(name) = ? AND sql LIKE 'CREATE TABLE %'"_s,
+                                                     readNumber, name));
+        if (mainTable || schema.find(name) ||
+            QString::fromUtf8(schemaSql).contains(u"CREATE TABLE %1 ("_s.arg(name)))
+            return corruptRowError(u"%1 is not an ordinary table"_s.arg(name));
+    }
+    return {};
 }
 
 Result<void> migrate(Connection &connection, const Schema &schema,

@@ -26,6 +26,10 @@ std::span<const SchemaMigration> schemaMigrations();
 /// Creates the tables of schema.sql and of \p schema in the empty database of \p connection.
 Result<void> createDatabase(Connection &connection, const Schema &schema);
 
+/// Fails with StoreCorrupt if the attached \p database has a view or a virtual table in place of a table of
+/// schema.sql, of \p schema or of the main database. Reading such an object could take forever.
+Result<void> checkTables(Connection &connection, const QString &database, const Schema &schema = {});
+
 /// Runs the outstanding \p migrations and adapts the collections to \p schema, in one transaction.
 ///
 /// Takes no write lock if the database is up to date. Several processes may call this concurrently.

@@ -5,6 +5,7 @@
 #include "sync/record/history/recorddetails.h"
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"
+#include "sync/storage/schema/migrator.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"
@@ -160,6 +161,7 @@ Result<void> readCopy(Connection &connection, const QString &path, const std::fu
         TRY_ASSIGN(const qint64 pageSize, selectOne(connection, u"PRAGMA copy.page_size"_s, readNumber));
         if (check != "ok"_L1 || file.size() % pageSize != 0)
             return corruptRowError(u"%1 is truncated or damaged"_s.arg(path));
+        TRY(checkTables(connection, u"copy"_s));
         return read();
     }();
     TRY(execute(connection, u"DETACH copy"_s));

@@ -127,8 +127,7 @@ Result<void> copyDatabase(Connection &connection, const QString &path)
 {
     // VACUUM INTO accepts an empty file and keeps its permissions. It flushes the file if the source has
     // `synchronous = FULL`.
-    return writeDatabaseFile(
-        path, [&](const QString &file) { return execute(connection, u"VACUUM INTO ?"_s, file); });
+    return writeDatabaseFile(path, [&](const QString &file) { return connection.vacuumInto(file); });
 }
 
 Result<void> writeDatabaseFile(const QString &path, const std::function<Result<void>(const QString &)> &write)

@@ -3,6 +3,7 @@
 #include "sync/core/result.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/filesystem.h"
+#include "sync/internal/locks/databaselock.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"
 
@@ -163,6 +164,8 @@ Connection::Connection(const QString &path, Access access)
 Connection::~Connection()
 {
     m_prepared.clear();
+    if (m_lock) // The last connection moves the WAL into the file.
+        m_lock->tryLockExclusively();
     const QString name = m_database.connectionName();
     m_database = QSqlDatabase();
     QSqlDatabase::removeDatabase(name);
@@ -175,7 +178,8 @@ Result<std::unique_ptr<Connection>> Connection::openOrCreate(const QString &path
         return Error{ErrorKind::StoreUnavailable,
                      errorDetail(QT_TRANSLATE_NOOP("Error", "%1 is in a network folder, where a database can "
                                                             "be damaged; choose a folder on this computer"))
-                         .arg(QDir::toNativeSeparators(path))};
+                         .arg(QDir::toNativeSeparators(path)),
+                     storecode::otherComputer};
     TRY_ASSIGN(const bool exists, fileExists(path));
     if (!exists)
         TRY(createDatabaseFile(path, initialize));
@@ -198,6 +202,7 @@ QString Connection::temporaryNameTemplate(const QString &path)
 Result<std::unique_ptr<Connection>> Connection::open(const QString &path, Access access)
 {
     std::unique_ptr<Connection> connection(new Connection(path, access));
+    TRY_ASSIGN(connection->m_lock, DatabaseLock::acquire(path, connection->m_busyTimeout));
     errno = 0;
     if (!connection->m_database.open()) {
         const int systemError = errno;
@@ -296,7 +301,27 @@ Result<void> Connection::configure()
           u"PRAGMA temp_store = MEMORY"_s, // Faster, and lets queries sort on a full disk.
           u"PRAGMA busy_timeout = 0"_s})
         TRY(execute(*this, setting));
+    if (m_access == Access::ReadWrite) {
+        TRY(userVersion()); // If the journal mode has changed, the next read creates the WAL index.
+        m_lock->protectWal();
+    }
     return {};
+}
+
+Result<void> Connection::leaveWalMode()
+{
+    if (!m_lock->tryLockExclusively(m_busyTimeout))
+        return busyError();
+    TRY(selectOne(*this, u"PRAGMA main.journal_mode = DELETE"_s, readText));
+    return {};
+}
+
+Result<void> Connection::vacuumInto(const QString &path)
+{
+    m_lock->lockForReading();
+    const Result<void> written = execute(*this, u"VACUUM INTO ?"_s, path);
+    m_lock->unlockForReading();
+    return written;
 }
 
 Result<void> Connection::checkWritable() const

@@ -15,6 +15,8 @@
 
 namespace daybook {
 
+class DatabaseLock;
+
 /// The `PRAGMA application_id` of a client database: "Dayb" in ASCII.
 constexpr int storeApplicationId = 0x44617962;
 /// The oldest supported Connection::userVersion(). Lower numbers belong to earlier major versions, or were
@@ -28,7 +30,8 @@ Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximum
 /// Owns an SQLite connection to a Daybook database.
 ///
 /// The connection uses WAL mode, `synchronous = FULL` and foreign keys. New files have mode 0600, and new
-/// folders 0700. Use and destroy it only in the thread that opened it.
+/// folders 0700. A DatabaseLock complements the locks of SQLite. Use and destroy the connection only in the
+/// thread that opened it.
 class Connection
 {
 public:
@@ -38,8 +41,8 @@ public:
     /// Opens the file \p path without migrating it; see openDatabase(). If the file does not exist, creates
     /// it and its folder, and calls \p initialize before any other process can open the file.
     ///
-    /// Fails like checkSchemaVersion(), or with StoreCorrupt if the file is empty or of another kind. The
-    /// file is not modified in these cases.
+    /// Fails like checkSchemaVersion() or DatabaseLock::acquire(), or with StoreCorrupt if the file is empty
+    /// or of another kind. The file is not modified in these cases.
     ///
     /// If the disk has no space for the WAL index, opens the file only for reading; see checkWritable().
     static Result<std::unique_ptr<Connection>> openOrCreate(const QString &path, int maximumVersion,
@@ -70,6 +73,12 @@ public:
     /// Returns how long a statement waits for another writer before it fails with StoreBusy.
     Milliseconds busyTimeout() const { return m_busyTimeout; }
     void setBusyTimeout(Milliseconds timeout) { m_busyTimeout = timeout; }
+
+    /// Moves the WAL into the file and removes it. Fails with StoreBusy if another connection is open. No
+    /// other connection can open the file until this one is closed.
+    Result<void> leaveWalMode();
+    /// Writes a consistent copy of the database to \p path, which is missing or an empty file.
+    Result<void> vacuumInto(const QString &path);
 
     /// Lets other connections write. Call it between the transactions of a long task; see Turnstile.
     void yieldWriteLock() const { m_turnstile.yield(); }
@@ -110,6 +119,8 @@ private:
     std::optional<QDateTime> m_unlockedFileTime; ///< the modification time, if the file is read without locks
     Result<void> m_ioStatus;
     std::optional<Result<void>> m_writeStatus; ///< set during a Transaction; see Transaction::status()
+    bool m_isInReadTransaction = false;
+    std::unique_ptr<DatabaseLock> m_lock; ///< null until open() has acquired it
     QSqlDatabase m_database;
     Turnstile m_turnstile;
     InsertBuffer m_inserts{*this};

@@ -110,6 +110,8 @@ Error fromSqlError(const QSqlError &error, int systemError)
     return {kind, u"%1 (%2)"_s.arg(sqlErrorMessage(kind), error.text().trimmed())};
 }
 
+Error busyError() { return {ErrorKind::StoreBusy, sqlErrorMessage(ErrorKind::StoreBusy)}; }
+
 Error staleError(const QString &detail) { return {ErrorKind::Stale, detail}; }
 
 Error corruptRowError(const QString &detail)

@@ -22,6 +22,9 @@ Error fileAccessError(const QString &detail, int systemError);
 /// device has failed.
 Result<bool> fileExists(const QString &path);
 
+/// Returns the StoreBusy error for a lock that another connection holds.
+Error busyError();
+
 /// Returns a Stale error: the data has changed since the caller read it.
 Error staleError(const QString &detail);
 

@@ -1,5 +1,6 @@
 #include "sync/storage/sql/statement.h"
 
+#include "sync/internal/locks/databaselock.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/sqlerror.h"
 
@@ -8,12 +9,39 @@
 #include <QThread>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <utility>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns true if \p sql writes to the main database, or runs a checkpoint. QSqlQuery does not tell.
+bool isWritingSql(QStringView sql)
+{
+    static constexpr std::array beginnings{"BEGIN IMMEDIATE"_L1,
+                                           "INSERT"_L1,
+                                           "UPDATE"_L1,
+                                           "DELETE"_L1,
+                                           "REPLACE"_L1,
+                                           "CREATE"_L1,
+                                           "ALTER"_L1,
+                                           "DROP"_L1,
+                                           "PRAGMA wal_checkpoint"_L1,
+                                           "PRAGMA incremental_vacuum"_L1,
+                                           "PRAGMA application_id ="_L1,
+                                           "PRAGMA auto_vacuum ="_L1,
+                                           "PRAGMA user_version ="_L1};
+    sql = sql.trimmed();
+    return !sql.startsWith("SELECT"_L1) &&
+           (sql == "VACUUM"_L1 ||
+            std::ranges::any_of(beginnings, [sql](QLatin1StringView text) { return sql.startsWith(text); }));
+}
+
+} // namespace
 
 /// SQLite strips a leading byte order mark from UTF-16 text, so an extra mark is prepended to text that
 /// starts with U+FEFF or U+FFFE.
@@ -45,15 +73,21 @@ Result<void> Statement::retryWhileBusy(const Call &call)
     };
     QElapsedTimer timer;
     timer.start();
-    for (errno = 0; !call(); errno = 0) {
-        const int systemError = errno;
-        const Error error = m_connection.handleError(m_query.lastError(), systemError);
-        if (error.kind != ErrorKind::StoreBusy || timer.hasExpired(timeout().count()))
-            return error;
+    for (;;) {
+        errno = 0;
+        Result<void> result = call();
+        if (result || result.error().kind != ErrorKind::StoreBusy || timer.hasExpired(timeout().count()))
+            return result;
         // Poll often at first, because most transactions take only a few milliseconds.
         QThread::usleep(timer.hasExpired(100) ? 1000 : 50);
     }
-    return {};
+}
+
+/// Returns the error of the latest call on the query, unless that call \p hasSucceeded.
+Result<void> Statement::toResult(bool hasSucceeded)
+{
+    const int systemError = errno;
+    return hasSucceeded ? Result<void>() : m_connection.handleError(m_query.lastError(), systemError);
 }
 
 Statement::Statement(Connection &connection, const QString &sql)
@@ -63,12 +97,14 @@ Statement::Statement(Connection &connection, const QString &sql)
       m_boundCount(m_query.boundValues().size())
 {
     if (m_query.lastQuery().isEmpty())
-        m_preparation = retryWhileBusy([this] { return m_query.prepare(m_sql); });
+        m_preparation = retryWhileBusy([this] { return toResult(m_query.prepare(m_sql)); });
 }
 
 Statement::~Statement()
 {
     m_query.finish();
+    if (m_hasWriteLock && !m_connection.m_writeStatus) // A Transaction keeps the lock of its BEGIN statement.
+        m_connection.m_lock->unlockForWriting();
     m_connection.cachePrepared(m_sql, std::move(m_query));
 }
 
@@ -92,7 +128,20 @@ Result<void> Statement::execute()
 {
     TRY(m_preparation);
     TRY(m_connection.m_inserts.flushBefore(m_sql));
-    return retryWhileBusy([this] { return m_query.exec(); });
+    if (!m_connection.m_writeStatus && !m_connection.m_isInReadTransaction && isWritingSql(m_sql))
+        return retryWhileBusy([this] { return executeWithWriteLock(); });
+    return retryWhileBusy([this] { return toResult(m_query.exec()); });
+}
+
+Result<void> Statement::executeWithWriteLock()
+{
+    if (!m_connection.m_lock->tryLockForWriting())
+        return busyError();
+    Result<void> result = toResult(m_query.exec());
+    m_hasWriteLock = result.has_value();
+    if (!m_hasWriteLock)
+        m_connection.m_lock->unlockForWriting();
+    return result;
 }
 
 Result<int> Statement::run()

@@ -68,6 +68,8 @@ QVariantList toColumns(const Values &...values)
 /// Executes a prepared statement from the connection's cache.
 ///
 /// The destructor resets the statement, so that no read transaction stays open, and returns it to the cache.
+/// Outside a transaction, a statement that writes holds the write lock of DatabaseLock until then. It must
+/// begin with its verb, not with `WITH` or a comment.
 class Statement
 {
 public:
@@ -123,6 +125,8 @@ public:
 private:
     void bindValue(int position, const QVariant &value);
     Result<void> execute();
+    Result<void> executeWithWriteLock();
+    Result<void> toResult(bool hasSucceeded);
     template<typename Call>
     Result<void> retryWhileBusy(const Call &call);
 
@@ -132,6 +136,7 @@ private:
     qsizetype m_boundCount;     ///< the number of values from the previous execution
     Result<void> m_preparation; ///< reported on execution
     bool m_executed = false;
+    bool m_hasWriteLock = false;
 };
 
 /// Executes \p sql and returns the number of changed rows.

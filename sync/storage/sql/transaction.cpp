@@ -1,5 +1,6 @@
 #include "sync/storage/sql/transaction.h"
 
+#include "sync/internal/locks/databaselock.h"
 #include "sync/internal/logging.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
@@ -25,7 +26,8 @@ void rollBack(Connection &connection)
 Result<Transaction> Transaction::begin(Connection &connection)
 {
     const std::lock_guard turn(connection.m_turnstile);
-    TRY(execute(connection, u"BEGIN IMMEDIATE"_s));
+    Statement statement(connection, u"BEGIN IMMEDIATE"_s);
+    TRY(statement.run());
     connection.m_writeStatus.emplace();
     return Transaction(connection);
 }
@@ -42,6 +44,7 @@ Transaction::~Transaction()
     m_connection->m_writeStatus.reset();
     m_connection->m_inserts.clear();
     rollBack(*m_connection);
+    m_connection->m_lock->unlockForWriting();
 }
 
 Result<void> Transaction::status() const { return m_connection->m_writeStatus.value_or(Result<void>()); }
@@ -54,6 +57,7 @@ Result<void> Transaction::insert(const InsertSql &sql, const QVariantList &value
 Result<void> Transaction::commit()
 {
     TRY(execute(*m_connection, u"COMMIT"_s));
+    m_connection->m_lock->unlockForWriting();
     m_connection->m_inserts.clear();
     std::exchange(m_connection, nullptr)->m_writeStatus.reset();
     return {};
@@ -64,6 +68,8 @@ Result<ReadTransaction> ReadTransaction::begin(Connection &connection)
     if (connection.m_writeStatus)
         return ReadTransaction(nullptr);
     TRY(execute(connection, u"BEGIN"_s));
+    connection.m_isInReadTransaction = true;
+    connection.m_lock->lockForReading();
     return ReadTransaction(&connection);
 }
 
@@ -74,8 +80,11 @@ ReadTransaction::ReadTransaction(ReadTransaction &&other) noexcept
 
 ReadTransaction::~ReadTransaction()
 {
-    if (m_connection != nullptr)
-        rollBack(*m_connection);
+    if (m_connection == nullptr)
+        return;
+    rollBack(*m_connection);
+    m_connection->m_lock->unlockForReading();
+    m_connection->m_isInReadTransaction = false;
 }
 
 } // namespace daybook

@@ -31,6 +31,7 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
             databaseMissingCode};
     const auto create = [&schema](Connection &created) { return createDatabase(created, schema); };
     TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, create));
+    TRY(checkTables(*connection, u"main"_s, schema));
     TRY(migrate(*connection, schema, [&] {
         // The migration is atomic, so a missing snapshot does not justify locking the user out.
         if (const auto created = createMigrationSnapshot(*connection, path, SystemClock().now()); !created)

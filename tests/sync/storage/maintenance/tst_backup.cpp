@@ -1,6 +1,9 @@
 #include "sync/storage/maintenance/backup.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/recovery.h"
+#include "sync/storage/snapshots/recordinventory.h"
 #include "tests/support/files.h"
+#include "tests/support/sqlitefile.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
@@ -129,6 +132,48 @@ private Q_SLOTS:
         QCOMPARE(restore({backupPath() + u'x', false}).error().code, backupcode::unreadable);
         QCOMPARE(liveEntryCount(*m_fixture->store), 0);
         QVERIFY(QDir(snapshotFolder(m_fixture->path)).isEmpty());
+    }
+
+    void rejectsEndlessViewInPlaceOfTable_data()
+    {
+        QTest::addColumn<QString>("table");
+        for (const char *table : {"entries", "Tasks", "accounts", "collections", "meta"})
+            QTest::newRow(table) << QString::fromLatin1(table);
+    }
+    void rejectsEndlessViewInPlaceOfTable()
+    {
+        QFETCH(const QString, table);
+        m_fixture->add(1);
+        backUp();
+        for (const QString &sql :
+             {u"ALTER TABLE %1 RENAME TO hidden"_s,
+              u"CREATE VIEW %1 AS WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) "
+              "SELECT hidden.* FROM n CROSS JOIN hidden"_s})
+            QVERIFY(modifySqliteFile(backupPath(), sql.arg(table)) >= 0);
+        QCOMPARE(restore({backupPath(), false}).error().code, backupcode::invalid);
+
+        // The same file as a snapshot, and as the database
+        const Schema schema = entryAndTaskSchema();
+        const auto connection = unwrap(openDatabase(m_fixture->path, schema));
+        QCOMPARE(readCopy(*connection, backupPath(), [] { return Result<void>(); }).error().kind,
+                 ErrorKind::StoreCorrupt);
+        QCOMPARE(openDatabase(backupPath(), schema).error().kind, ErrorKind::StoreCorrupt);
+        DatabaseHandle damaged = m_fixture->handle();
+        damaged.path = backupPath();
+        QVERIFY(recoverDatabase(damaged, {}));
+    }
+
+    void restoresFileWithViewsAndTriggersOfUser()
+    {
+        const RecordId id = m_fixture->add(1);
+        backUp();
+        unwrap(m_fixture->store->remove({id}));
+        for (const QString &sql :
+             {u"CREATE VIEW report AS SELECT note FROM entries"_s,
+              u"CREATE TRIGGER \"my \"\"log\" AFTER INSERT ON meta BEGIN SELECT 1; END"_s})
+            QVERIFY(modifySqliteFile(backupPath(), sql) >= 0);
+        unwrap(restore({.path = backupPath(), .isPreview = false, .selectsAll = true}));
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
     }
 
     void canceledBackupKeepsExistingFile()
