@@ -214,7 +214,8 @@ class HandoverTest(PhoneTestCase):
 
         link = self.computer.link()
         self.phone.open(link)
-        self.phone.evaluate('void await caches.open(`daybook ${new URL(".", location)} ${"0".repeat(64)}`)')  # As version 3.0 names it.
+        # Version 3.0 gave its cache such a name.
+        self.phone.evaluate('void await caches.open(`daybook ${new URL(".", location)} ${"0".repeat(64)}`)')
         self.server.fault = serve_new_version
         self.phone.evaluate('setInterval(async () => (await navigator.serviceWorker.ready).update(), 500)')
         wait_for(lambda: 'updated' in self.phone.driver.current_url)
