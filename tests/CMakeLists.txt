@@ -250,7 +250,8 @@ add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${
 set(check_version3 ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME version3 COMMAND ${check_version3} Files Sqlite)
 add_test(NAME version3_postgresql COMMAND ${check_version3} Postgresql)
-set_tests_properties(version3 version3_postgresql PROPERTIES
+add_test(NAME version3_rowids COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/rowids ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(version3 version3_postgresql version3_rowids PROPERTIES
   TIMEOUT 400
   ENVIRONMENT "DAYBOOK_FAKETIME=${DAYBOOK_FAKETIME};DAYBOOK_POSTGRESQL_FOLDER=${DAYBOOK_POSTGRESQL_FOLDER}")
 
