@@ -38,6 +38,7 @@ add_library(daybook_application STATIC
   controllers/backupscheduler.cpp controllers/backupscheduler.h
   controllers/conversioncontroller.cpp controllers/conversioncontroller.h
   controllers/daycontroller.cpp controllers/daycontroller.h
+  controllers/downloadwaiter.cpp controllers/downloadwaiter.h
   controllers/draftcontroller.cpp controllers/draftcontroller.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/fieldcomparisoncontroller.cpp controllers/fieldcomparisoncontroller.h

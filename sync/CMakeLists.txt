@@ -142,6 +142,7 @@ add_library(daybook_store STATIC
   storage/tables/accountrepository.cpp storage/tables/accountrepository.h
   storage/tables/checkpointlog.cpp storage/tables/checkpointlog.h
   storage/tables/daysofuse.cpp storage/tables/daysofuse.h
+  storage/tables/downloadstate.cpp storage/tables/downloadstate.h
   storage/tables/localownership.cpp storage/tables/localownership.h
   storage/tables/opendatabase.cpp storage/tables/opendatabase.h
   storage/tables/pulltypes.h

@@ -6,6 +6,7 @@ add_library(daybook_ui STATIC
   account/changepassworddialog.cpp account/changepassworddialog.h
   account/credentialsdialog.cpp account/credentialsdialog.h
   account/deleteaccountdialog.cpp account/deleteaccountdialog.h
+  account/downloaddialog.cpp account/downloaddialog.h
   account/formutils.cpp account/formutils.h
   account/newtokendialog.cpp account/newtokendialog.h
   account/removedatadialog.cpp account/removedatadialog.h

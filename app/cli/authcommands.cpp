@@ -59,6 +59,7 @@ struct SignOutArguments
     bool skipConfirmation = false;
     bool removeData = false;
     bool forceRemoval = false;
+    bool deletesDamagedFiles = false;
 };
 
 /// Completes a missing server or username in \p login from the most recent sign-in that matches it or has \p
@@ -403,6 +404,12 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
         warnIfNotRevoked(context.console, account, outcome);
     if (!removed)
         return incompleteRemovalError(removed.error());
+    QStringList damagedFiles = *removed;
+    if (!damagedFiles.isEmpty() && !arguments.deletesDamagedFiles)
+        context.console.printWarning(damagedFilesWarning(damagedFiles));
+    const bool asks = !damagedFiles.isEmpty() && context.console.canAsk();
+    if (arguments.deletesDamagedFiles || (asks && context.console.confirm(u"Delete the damaged files?"_s)))
+        TRY(deleteDamagedFiles(std::exchange(damagedFiles, {})));
     TRY(outcome.removal);
     QString text = u"Signed out %1 and removed the account's data from this computer.\n"
                    "Exports and backups, including automatic backups, were not changed.\n"_s.arg(
@@ -421,9 +428,10 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
     context.console.printResult({{u"username"_s, account.username},
                                  {u"sessionRevoked"_s, outcome.isRevoked},
                                  {u"unsynced"_s, 0},
-                                 {u"dataRemoved"_s, true}},
+                                 {u"dataRemoved"_s, true},
+                                 {u"damagedFiles"_s, QJsonArray::fromStringList(damagedFiles)}},
                                 text);
-    return ExitCode::Success;
+    return damagedFiles.isEmpty() || asks ? ExitCode::Success : ExitCode::NeedsAttention;
 }
 
 Result<QByteArray> parseFingerprint(const QString &text) { return QByteArray::fromHex(text.toLatin1()); }
@@ -558,6 +566,10 @@ void addSignOutCommand(Command parent)
                                               arguments.removeData);
     removeData.excludes(exportPath).excludes(discard);
     command.addFlag("--force", "Remove it even if entries may be lost", arguments.forceRemoval)
+        .needs(removeData);
+    command
+        .addFlag("--delete-damaged", "Also delete damaged files, with other accounts' data",
+                 arguments.deletesDamagedFiles)
         .needs(removeData);
     addAccountSelection(command, arguments.account);
 }

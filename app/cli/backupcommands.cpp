@@ -13,11 +13,8 @@
 #include <DaybookSync/LostRecords>
 #include <DaybookSync/SnapshotFolder>
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonDocument>
-#include <QLockFile>
-#include <QProcess>
 
 namespace daybook {
 
@@ -25,35 +22,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Purging and copying a database of this size takes a few hundredths of a second.
-constexpr qint64 maxForegroundDatabaseSize = 4 * 1024 * 1024;
+/// Purging a database of this size takes at most a few hundredths of a second.
+constexpr qint64 maxQuicklyPurgedSize = 4 * 1024 * 1024;
+
+struct RestoreArguments
+{
+    RestoreRequest request;
+    bool skipsSync = false;
+};
 
 QString describeBackupAccount(const Account &account)
 {
     if (account.isLocalOnly())
         return u"the local-only account"_s;
     return toSingleLine(u"%1 at %2"_s.arg(account.username, account.serverOrigin));
-}
-
-/// Starts `snapshots --update` without waiting for it. Fails if the previous such process reported an error.
-Result<void> startBackgroundSnapshot(const ProfilePaths &paths)
-{
-    QFile log(paths.path() + "/snapshot.log"_L1);
-    if (!log.open(QIODevice::ReadWrite, QFile::ReadOwner | QFile::WriteOwner))
-        return Error{ErrorKind::StoreUnavailable, u"%1: %2"_s.arg(log.fileName(), log.errorString())};
-    const QString previousError = QString::fromUtf8(log.readAll()).trimmed();
-    QProcess process;
-    process.setProgram(QCoreApplication::applicationFilePath());
-    process.setArguments({u"snapshot"_s, u"update"_s, u"--data"_s, paths.path()});
-    // An inherited pipe would make the calling script wait for the snapshot.
-    process.setStandardInputFile(QProcess::nullDevice());
-    process.setStandardOutputFile(QProcess::nullDevice());
-    process.setStandardErrorFile(log.fileName());
-    if (!process.startDetached())
-        return Error{ErrorKind::Internal, process.errorString()};
-    if (!previousError.isEmpty())
-        return Error{ErrorKind::StoreUnavailable, previousError.section(": "_L1, 1)};
-    return {};
 }
 
 Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
@@ -133,8 +115,11 @@ QJsonArray differencesToJson(const QList<RestoreDifference> &differences)
     return objects;
 }
 
-Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
+Result<ExitCode> runRestore(const CommandContext &context, const RestoreArguments &arguments)
 {
+    if (!arguments.skipsSync)
+        TRY(ensureDownloaded(context));
+    const RestoreRequest &request = arguments.request;
     TRY_ASSIGN(const Account account, context.accounts.current());
     const QString activity = request.isPreview ? u"Reading"_s : u"Restoring"_s;
     const auto report = restoreAccount(context.paths.database(account.id), request,
@@ -188,10 +173,12 @@ void addRestoreCommand(Command parent)
                           {"2026-05-01.daybook --dry-run", "2026-05-01.daybook", "2026-05-01.daybook --all"},
                           "Adds the missing records, and lists those that were changed or deleted since.\n"
                           "No entry is deleted, and 'daybook-cli history' lists the overwritten values.");
-    RestoreRequest &request = command.setHandler(runRestore, CommandKind::ChangesEntries);
+    RestoreArguments &arguments = command.setHandler(runRestore, CommandKind::ChangesEntries);
+    RestoreRequest &request = arguments.request;
     request.isPreview = false;
     command.addOption("FILE", "", "A backup or snapshot", request.path, parseNonEmpty).required();
     command.addFlag("--dry-run", "Report the result without restoring", request.isPreview);
+    addNoSyncOption(command, arguments.skipsSync);
     command.addFlag("--from-other-account", "Accept a backup of another account", request.allowsOtherAccount);
     command.addFlag("--all", "Also restore all listed records", request.selectsAll);
     command.addHandledOption("--select", "ID", "Also restore a listed record; can be repeated",
@@ -206,11 +193,7 @@ void addRestoreCommand(Command parent)
 
 Result<void> purgeAndUpdateSnapshot(const CommandContext &context)
 {
-    // Each command of a script can start a background process while the first one is still purging.
-    QLockFile lock(context.paths.path() + "/purge.lock"_L1);
-    lock.setStaleLockTime(0);
-    if (QFileInfo::exists(context.paths.databasePath()) &&
-        (lock.tryLock() || lock.error() != QLockFile::LockFailedError)) {
+    if (QFileInfo::exists(context.paths.databasePath())) {
         if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
             context.console.printWarning(u"Cannot purge expired data: %1"_s.arg(purged.error().detail));
     }
@@ -257,12 +240,13 @@ void addSnapshotCommands(Command parent)
 void runHousekeeping(const CommandContext &context)
 {
     const QString path = context.paths.databasePath();
-    const bool isLarge = QFileInfo(path).size() > maxForegroundDatabaseSize;
-    if (isLarge && !isDailySnapshotDue(path, context.clock.now()))
-        return;
-    const Result<void> result =
-        isLarge ? startBackgroundSnapshot(context.paths) : purgeAndUpdateSnapshot(context);
-    if (!result)
+    if (QFileInfo(path).size() > maxQuicklyPurgedSize) {
+        if (!isDailySnapshotDue(path, context.clock.now()))
+            return;
+        context.console.showProgress(u"Writing the daily snapshot..."_s);
+    }
+    // A service manager or a container would kill a background process when this process exits.
+    if (const auto result = purgeAndUpdateSnapshot(context); !result)
         context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
 }
 

@@ -125,6 +125,13 @@ Error incompleteRemovalError(Error cause)
     return cause;
 }
 
+QString damagedFilesWarning(const QStringList &files)
+{
+    return u"Damaged files may still contain data of the removed account: %1. They cannot be edited. If you "
+           "delete them, other accounts lose any entries that only these files have."_s.arg(
+               files.join(", "_L1));
+}
+
 Result<QString> readConfirmedPassword(const QString &prompt)
 {
     TRY_ASSIGN(const QString password, readPassword(prompt));

@@ -52,6 +52,8 @@ Error withConnectionAdvice(Error error);
 QString conflictAdvice();
 /// Returns the error for an account removal that \p cause has interrupted.
 Error incompleteRemovalError(Error cause);
+/// Explains why the removal of an account has kept the damaged \p files.
+QString damagedFilesWarning(const QStringList &files);
 
 /// Reads a new password like readPassword(). On a terminal, the user must type it twice.
 Result<QString> readConfirmedPassword(const QString &prompt);
@@ -78,8 +80,13 @@ Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList 
 
 /// Syncs like the `sync` command, but prints no summary and succeeds even if the pull is incomplete.
 Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional<int> timeoutSeconds);
-/// Purges expired data, and writes the daily snapshot if it is due. For a large database, a background
-/// process does both once a day. Prints a failure as a warning.
+/// Adds `--no-sync`, which sets \p isSkipped. The command must then not call ensureDownloaded().
+void addNoSyncOption(Command command, bool &isSkipped);
+/// Syncs if the current account has a server, and this computer has not finished downloading the account. If
+/// the download is then still incomplete, asks whether to continue, or fails with DOWNLOAD_QUESTION.
+Result<void> ensureDownloaded(const CommandContext &context);
+/// Purges expired data, and writes the daily snapshot if it is due. A large database is purged only once a
+/// day. Prints a failure as a warning.
 void runHousekeeping(const CommandContext &context);
 /// Prints a warning for the newest entries of the tracker \p trackerId that the window would mark as
 /// unlikely while it shows \p days.

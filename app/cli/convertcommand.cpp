@@ -18,12 +18,15 @@ struct ConvertArguments
     bool allowsOtherAccount = false;
     bool erases = false;
     bool isForced = false;
+    bool skipsSync = false;
 };
 
 QString describeOwner(const QString &username)
 {
     return username.isEmpty() ? u"the local-only account"_s : toSingleLine(username);
 }
+
+bool hasLocalDestination(const Conversion &conversion) { return conversion.destination.isLocalOnly(); }
 
 /// Explains how to run \p conversion, which needs consent or is denied.
 QString conversionAdvice(const Conversion &conversion)
@@ -48,7 +51,7 @@ Result<ExitCode> runErase(const CommandContext &context, bool isForced)
     if (!isForced && hasUnconvertedData(context.paths))
         return Error{
             ErrorKind::InvalidArgument,
-            u"The files of Daybook 2.0 have data that is not converted. Convert it first, or add --force to lose it."_s};
+            u"The files of Daybook 2.0 have data that is not converted, for example of another account or in a damaged file. Convert it first, or add --force to lose it."_s};
     const QStringList files = version2Files(context.paths);
     TRY(eraseVersion2Files(context.paths));
     QString text = u"Erased the files of Daybook 2.0.\n"_s;
@@ -77,12 +80,9 @@ Result<void> printConversionResult(const CommandContext &context, const QList<Co
     TRY_ASSIGN(const Account current, context.accounts.current());
     if (report.conflicting > 0) {
         text += u"There are two versions of %1. "_s.arg(formatRecordCount(report.conflicting));
-        const auto isLocal = [](const Conversion &conversion) {
-            return conversion.destination.isLocalOnly();
-        };
-        if (std::ranges::any_of(conversions, isLocal))
+        if (std::ranges::any_of(conversions, hasLocalDestination))
             text += u"Without an account, 'daybook-cli history' lists the other version.\n"_s;
-        if (!std::ranges::all_of(conversions, isLocal))
+        if (!std::ranges::all_of(conversions, hasLocalDestination))
             text += u"Sync, then run 'daybook-cli list --show conflicts'.\n"_s;
     }
     if (!current.isLocalOnly()) {
@@ -120,6 +120,8 @@ Result<ExitCode> runConvert(const CommandContext &context, const ConvertArgument
     }
     if (!advice.isEmpty() && advice.size() == found.size())
         return Error{ErrorKind::InvalidArgument, advice.join(u' '), backupcode::otherAccount};
+    if (!arguments.skipsSync && !std::ranges::all_of(conversions, hasLocalDestination))
+        TRY(ensureDownloaded(context));
 
     const auto report =
         runConversions(context.paths, conversions, context.console.percentProgress(u"Converting"_s));
@@ -143,7 +145,7 @@ void addConvertCommand(Command parent)
     const Command command =
         parent.addCommand("convert", "Convert the data of Daybook 2.0",
                           {"", "2026-05-01.daybook --from-other-account", "--erase"},
-                          "Sign in and sync first. Converts the signed-in account of 2.0 into the\n"
+                          "Sign in first. Converts the signed-in account of 2.0 into the\n"
                           "current account, and local entries into the local-only account. The old files\n"
                           "are not changed. If the command is interrupted, run it again.");
     ConvertArguments &arguments = command.setHandler(runConvert, CommandKind::ChangesEntries);
@@ -151,8 +153,10 @@ void addConvertCommand(Command parent)
                                           arguments.path, parseNonEmpty);
     command.addFlag("--from-other-account", "Accept the data of another account",
                     arguments.allowsOtherAccount);
+    addNoSyncOption(command, arguments.skipsSync);
     const Option erase =
-        command.addFlag("--erase", "Erase the old files instead", arguments.erases).excludes(file);
+        command.addFlag("--erase", "Erase the old files of all accounts instead", arguments.erases)
+            .excludes(file);
     command.addFlag("--force", "Also erase unconverted data", arguments.isForced).needs(erase);
 }
 

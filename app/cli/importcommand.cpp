@@ -25,6 +25,7 @@ struct ImportArguments
 {
     ImportRequest request = {.path = {}, .writeEntries = true};
     bool undoes = false;
+    bool skipsSync = false;
     QString profilePath;
     QString savedProfilePath;
 };
@@ -392,6 +393,8 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
     Console &console = context.console;
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(ImportRequest request, withStandardInput(arguments.request));
+    if (!arguments.undoes && !arguments.skipsSync)
+        TRY(ensureDownloaded(context));
     TRY(checkTrackerNames(context, request.options));
     const DatabaseHandle database = context.paths.database(account.id);
     if (arguments.undoes)
@@ -454,6 +457,7 @@ void addImportCommand(Command parent)
                              [&request](const QString &text) { return applySetting(request, text); });
     command.addFlag("--accept", "Confirm the suggestion for later files too", request.isAccepted);
     command.addFlag("--dry-run", "Report the result without importing", request.writeEntries, false);
+    addNoSyncOption(command, arguments.skipsSync);
     command.addFlag("--undo", "Revert the file's changes, except to edited entries", arguments.undoes);
     command.addFlag("--detect", "Ignore the confirmed profiles", request.usesSavedProfiles, false);
     command.addOption("--profile", "FILE", "Use the profile in this JSON file", arguments.profilePath,

@@ -61,6 +61,8 @@ void resumeRemovalsBeforeCommand(const CommandContext &context)
 {
     if (const auto resumed = resumeRemovals(context.paths); !resumed)
         context.console.printWarning(incompleteRemovalError(resumed.error()).detail);
+    else if (!resumed->isEmpty())
+        context.console.printWarning(damagedFilesWarning(*resumed));
 }
 
 /// Warns that the result of a command lacks the remaining entries of an interrupted `adopt`.

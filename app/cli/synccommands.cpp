@@ -163,17 +163,34 @@ Error overQuotaError()
             u"QUOTA_EXCEEDED"_s};
 }
 
-/// Returns the exit status for the state of the queue after \p run, and prints why changes are pending.
-Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
+/// Fails if \p status shows that the sync had no valid session.
+Result<void> checkSession(const ServiceStatus &status)
 {
-    if (run.status.isKeychainLocked)
+    if (status.isKeychainLocked)
         return Error{
             ErrorKind::Credentials,
             u"The session cannot be read from the keychain. Unlock the keychain and try again, or run "
             "'daybook-cli sign-in'."_s,
             keychainLockedCode};
-    if (run.status.connection == ServiceStatus::Connection::SignInNeeded)
+    if (status.connection == ServiceStatus::Connection::SignInNeeded)
         return sessionEndedError();
+    return {};
+}
+
+/// Returns the reason why \p run has not completed the download.
+Error downloadError(const Result<SyncRun> &run)
+{
+    if (!run)
+        return run.error();
+    if (const auto session = checkSession(run->status); !session)
+        return session.error();
+    return run->status.isAccountDisabled ? accountDisabledError() : connectionError(run->status);
+}
+
+/// Returns the exit status for the state of the queue after \p run, and prints why changes are pending.
+Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
+{
+    TRY(checkSession(run.status));
     if (run.status.isAccountDisabled) {
         if (run.queue.queued() > 0)
             return console.printError(accountDisabledError(), ExitCode::ChangesPending);
@@ -364,6 +381,36 @@ Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional
 {
     TRY_ASSIGN(const SyncRun run, syncOnce(context, {timeoutSeconds}));
     return checkQueue(context.console, run);
+}
+
+void addNoSyncOption(Command command, bool &isSkipped)
+{
+    command.addFlag("--no-sync", "Do not wait for the first download", isSkipped);
+}
+
+Result<void> ensureDownloaded(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const bool wasDownloaded, store->hasPulled());
+    if (wasDownloaded || store->account().isLocalOnly())
+        return {};
+    Console &console = context.console;
+    console.printHint(u"Downloading the account first, so that no entry is added twice."_s);
+    const Result<SyncRun> run = syncOnce(context, {});
+    TRY_ASSIGN(const bool isDownloaded, store->hasPulled());
+    if (isDownloaded)
+        return {};
+
+    console.printWarning(downloadError(run).detail);
+    const QString risk = u"This computer has not finished downloading the account, so entries could be added "
+                         "twice or cause conflicts."_s;
+    if (!console.canAsk())
+        return Error{ErrorKind::InvalidArgument,
+                     risk + " Try again later, or add --no-sync to continue without the download."_L1,
+                     u"DOWNLOAD_QUESTION"_s};
+    if (console.confirm(risk + " Continue anyway?"_L1))
+        return {};
+    return Error{ErrorKind::Canceled, u"Nothing was changed."_s};
 }
 
 void addSyncCommands(Command parent)

@@ -1,6 +1,7 @@
 #include "app/controllers/backupcontroller.h"
 
 #include "app/controllers/accountsession.h"
+#include "app/controllers/downloadwaiter.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"
 #include "sync/internal/widgets/savefiledialog.h"
@@ -24,17 +25,21 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-BackupController::BackupController(ProfilePaths paths, AccountSession &session,
+BackupController::BackupController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
                                    const MainWindowActions &actions, ResultMessage &message, QWidget &window,
                                    QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
+      m_download(download),
       m_message(message),
       m_window(window)
 {
     connect(actions.backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
-    connect(actions.restore, &QAction::triggered, this, &BackupController::openRestoreDialog);
+    connect(actions.restore, &QAction::triggered, this, [this] {
+        if (!isBusy())
+            m_download.runAfterDownload([this] { openRestoreDialog(); });
+    });
 }
 
 /// Returns true while the job of a dialog runs. The progress dialog of a backup appears with a delay, so
@@ -79,8 +84,6 @@ void BackupController::backUp(const QString &path)
 
 void BackupController::openRestoreDialog()
 {
-    if (isBusy())
-        return;
     auto *dialog = new RestoreDialog(
         listCopies(m_paths.databasePath(), AutomaticBackup(m_paths, m_session.account()).ownFolder()),
         &m_window);

@@ -9,6 +9,7 @@
 namespace daybook {
 
 class AccountSession;
+class DownloadWaiter;
 class ProgressDialog;
 class RestoreDialog;
 class ResultMessage;
@@ -23,8 +24,9 @@ class BackupController final : public QObject
 
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    BackupController(ProfilePaths paths, AccountSession &session, const MainWindowActions &actions,
-                     ResultMessage &message, QWidget &window, QObject *parent = nullptr);
+    BackupController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
+                     const MainWindowActions &actions, ResultMessage &message, QWidget &window,
+                     QObject *parent = nullptr);
 
 Q_SIGNALS:
     /// Emitted if the file at \p path, which the user wants to restore, has the format of an earlier version.
@@ -39,6 +41,7 @@ private:
 
     ProfilePaths m_paths;
     AccountSession &m_session;
+    DownloadWaiter &m_download;
     ResultMessage &m_message;
     QWidget &m_window;
     DialogPointer<ProgressDialog> m_progressDialog;

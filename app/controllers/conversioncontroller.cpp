@@ -1,5 +1,6 @@
 #include "app/controllers/conversioncontroller.h"
 
+#include "app/controllers/downloadwaiter.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
@@ -44,10 +45,12 @@ QString conversionText(const Conversion &conversion)
 
 } // namespace
 
-ConversionController::ConversionController(ProfilePaths paths, BackupBanners &banners, ResultMessage &message,
-                                           QWidget &window, QObject *parent)
+ConversionController::ConversionController(ProfilePaths paths, DownloadWaiter &download,
+                                           BackupBanners &banners, ResultMessage &message, QWidget &window,
+                                           QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
+      m_download(download),
       m_banners(banners),
       m_message(message),
       m_window(window)
@@ -97,7 +100,7 @@ void ConversionController::acceptOffer()
         m_jobs.run([paths = m_paths](const Progress &) { return Result<bool>(hasUnconvertedData(paths)); },
                    [this](const Result<bool> &losesData, bool) { confirmErasure(!losesData || *losesData); });
     else
-        confirmConversions(m_offered);
+        m_download.runAfterDownload([this, conversions = m_offered] { confirmConversions(conversions); });
 }
 
 void ConversionController::declineOffer()
@@ -165,8 +168,9 @@ void ConversionController::convert(const QList<Conversion> &conversions)
 
 void ConversionController::confirmErasure(bool losesData)
 {
-    QString details = tr("This deletes the old database and its snapshots, including earlier versions of "
-                         "entries. Backups are kept.");
+    QString details =
+        tr("This deletes the old database and its snapshots for all accounts, including earlier versions of "
+           "entries. Backups are kept.");
     if (losesData)
         details += "\n\n"_L1 + tr("The files have data that is not converted, for example of another "
                                   "account. It will be lost permanently.");

@@ -9,6 +9,7 @@ class QMessageBox;
 namespace daybook {
 
 class BackupBanners;
+class DownloadWaiter;
 class ProgressDialog;
 class ResultMessage;
 
@@ -22,8 +23,8 @@ class ConversionController final : public QObject
 public:
     /// Calls updateOffer(). The objects passed by reference must outlive the controller. \p window is the
     /// parent of the dialogs.
-    ConversionController(ProfilePaths paths, BackupBanners &banners, ResultMessage &message, QWidget &window,
-                         QObject *parent = nullptr);
+    ConversionController(ProfilePaths paths, DownloadWaiter &download, BackupBanners &banners,
+                         ResultMessage &message, QWidget &window, QObject *parent = nullptr);
 
     /// Reads the old files of the data folder, and shows or hides the banner.
     void updateOffer();
@@ -44,6 +45,7 @@ private:
     void erase();
 
     ProfilePaths m_paths;
+    DownloadWaiter &m_download;
     BackupBanners &m_banners;
     ResultMessage &m_message;
     QWidget &m_window;

@@ -1,6 +1,7 @@
 #include "app/controllers/importexportcontroller.h"
 
 #include "app/controllers/accountsession.h"
+#include "app/controllers/downloadwaiter.h"
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
 #include "sync/internal/widgets/savefiledialog.h"
@@ -44,13 +45,14 @@ QString draggedFile(const QDropEvent &event)
 } // namespace
 
 ImportExportController::ImportExportController(ProfilePaths paths, AccountSession &session,
-                                               const MainWindowActions &actions, const AccountState &state,
-                                               PageArea &pages, UndoKeyRouter &undoKeys,
-                                               LeaveConfirmation &leaveConfirmation, ResultMessage &message,
-                                               QWidget &window, QObject *parent)
+                                               DownloadWaiter &download, const MainWindowActions &actions,
+                                               const AccountState &state, PageArea &pages,
+                                               UndoKeyRouter &undoKeys, LeaveConfirmation &leaveConfirmation,
+                                               ResultMessage &message, QWidget &window, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
+      m_download(download),
       m_state(state),
       m_pages(pages),
       m_undoKeys(undoKeys),
@@ -116,14 +118,19 @@ void ImportExportController::importClipboard()
     if (text.trimmed().isEmpty())
         m_message.showError(tr("The clipboard contains no text."));
     else
-        openImportDialog({}, text);
+        requestImport({}, text);
+}
+
+void ImportExportController::requestImport(const QString &path, const QString &text)
+{
+    if (!activateBusyDialog())
+        m_download.runAfterDownload([this, path, text] { openImportDialog(path, text); });
 }
 
 void ImportExportController::openImportDialog(const QString &path, const QString &text)
 {
-    if (activateBusyDialog())
-        return;
-    auto *dialog = new ImportDialog(path, m_state.trackers(), &m_window);
+    const auto trackers = m_session.store().trackers(); // The window can lag behind a download.
+    auto *dialog = new ImportDialog(path, trackers ? *trackers : m_state.trackers(), &m_window);
     m_importDialog.reset(dialog);
     dialog->setPreferredTracker(m_pages.entryPage().browser().filter().trackerId.value_or(RecordId()));
     if (path.isEmpty())

@@ -14,6 +14,7 @@ namespace daybook {
 
 class AccountSession;
 class AccountState;
+class DownloadWaiter;
 class ImportDialog;
 class LeaveConfirmation;
 class PageArea;
@@ -32,13 +33,13 @@ class ImportExportController final : public QObject
 
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    ImportExportController(ProfilePaths paths, AccountSession &session, const MainWindowActions &actions,
-                           const AccountState &state, PageArea &pages, UndoKeyRouter &undoKeys,
-                           LeaveConfirmation &leaveConfirmation, ResultMessage &message, QWidget &window,
-                           QObject *parent = nullptr);
+    ImportExportController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
+                           const MainWindowActions &actions, const AccountState &state, PageArea &pages,
+                           UndoKeyRouter &undoKeys, LeaveConfirmation &leaveConfirmation,
+                           ResultMessage &message, QWidget &window, QObject *parent = nullptr);
 
-    /// Opens the import dialog with a preview of the file \p path.
-    void importFile(const QString &path) { openImportDialog(path, {}); }
+    /// Opens the import dialog with a preview of the file \p path, after the account is downloaded.
+    void importFile(const QString &path) { requestImport(path, {}); }
     /// Describes the effect of quitting during the running import or export. Returns an empty string if
     /// neither is running.
     QString pendingWorkWarning() const;
@@ -54,6 +55,7 @@ private:
     bool activateBusyDialog();
     void chooseImportFile();
     void importClipboard();
+    void requestImport(const QString &path, const QString &text);
     void openImportDialog(const QString &path, const QString &text);
     void startImport(const ImportRequest &request);
     void finishImport(const ImportReport &report);
@@ -64,6 +66,7 @@ private:
 
     ProfilePaths m_paths;
     AccountSession &m_session;
+    DownloadWaiter &m_download;
     const AccountState &m_state;
     PageArea &m_pages;
     UndoKeyRouter &m_undoKeys;

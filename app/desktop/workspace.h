@@ -8,6 +8,7 @@
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
+#include "app/controllers/downloadwaiter.h"
 #include "app/controllers/draftcontroller.h"
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/fieldcomparisoncontroller.h"
@@ -90,6 +91,7 @@ private:
     DayController m_days;
     RecurrenceController m_recurrences;
     SettingsController m_settings;
+    DownloadWaiter m_download;
     ImportExportController m_importExport;
     ReportController m_reports;
     FieldComparisonController m_fieldComparisons;

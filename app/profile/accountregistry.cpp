@@ -11,6 +11,7 @@
 #include "sync/internal/logging.h"
 
 #include <DaybookSync/DailySnapshot>
+#include <DaybookSync/Recovery>
 
 #include <QDir>
 #include <QSettings>
@@ -51,6 +52,17 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
     return {};
 }
 
+/// Calls \p remove, and returns the damaged files if it has removed an account.
+Result<QStringList> runRemovals(const ProfilePaths &paths, decltype(&AccountManager::finishRemovals) remove)
+{
+    bool hasRemoved = false;
+    TRY(remove(paths.database(), [&](const Account &account) {
+        hasRemoved = true;
+        return removeAccountFiles(paths, account);
+    }));
+    return hasRemoved ? damagedDatabaseFiles(paths.databasePath()) : QStringList();
+}
+
 } // namespace
 
 AccountOptions accountOptions(const ProfilePaths &paths)
@@ -60,14 +72,23 @@ AccountOptions accountOptions(const ProfilePaths &paths)
             .certificatesPath = paths.certificatesPath()};
 }
 
-Result<void> finishRemovals(const ProfilePaths &paths)
+Result<QStringList> finishRemovals(const ProfilePaths &paths)
 {
-    return AccountManager::finishRemovals(paths.database(), std::bind_front(removeAccountFiles, paths));
+    return runRemovals(paths, &AccountManager::finishRemovals);
 }
 
-Result<void> resumeRemovals(const ProfilePaths &paths)
+Result<QStringList> resumeRemovals(const ProfilePaths &paths)
 {
-    return AccountManager::resumeRemovals(paths.database(), std::bind_front(removeAccountFiles, paths));
+    return runRemovals(paths, &AccountManager::resumeRemovals);
+}
+
+Result<void> deleteDamagedFiles(const QStringList &files)
+{
+    for (const QString &path : files) {
+        if (!QFile::remove(path) && QFile::exists(path))
+            return Error{ErrorKind::InvalidArgument, u"cannot delete %1; check its permissions"_s.arg(path)};
+    }
+    return {};
 }
 
 Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths)

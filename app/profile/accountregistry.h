@@ -17,9 +17,13 @@ enum class ExistingFile;
 AccountOptions accountOptions(const ProfilePaths &paths);
 
 /// Calls AccountManager::finishRemovals(), and also erases the accounts from the other files of the folder.
-Result<void> finishRemovals(const ProfilePaths &paths);
+/// \returns the damagedDatabaseFiles() if an account was removed. They may still contain its data.
+Result<QStringList> finishRemovals(const ProfilePaths &paths);
 /// Works like finishRemovals(), but calls AccountManager::resumeRemovals().
-Result<void> resumeRemovals(const ProfilePaths &paths);
+Result<QStringList> resumeRemovals(const ProfilePaths &paths);
+/// Deletes the \p files that finishRemovals() has returned. The user must have confirmed that other accounts
+/// can lose entries.
+Result<void> deleteDamagedFiles(const QStringList &files);
 
 /// Describes the data in a folder that does not belong to the current account.
 struct ProfileSummary

@@ -20,6 +20,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QLatin1StringView erasureOfferKey("erasure-offer");
+/// A recovery has kept these files. They can have entries of any account, and are never converted.
+constexpr QLatin1StringView version2DamagedFiles("daybook-damaged-*");
 
 QString version2DatabasePath(const ProfilePaths &paths) { return paths.path() + "/daybook.sqlite"_L1; }
 QString conversionStatePath(const ProfilePaths &paths) { return paths.path() + "/conversion.ini"_L1; }
@@ -229,7 +231,7 @@ QStringList version2Files(const ProfilePaths &paths)
     const QDir folder(paths.path());
     QStringList files =
         folder.entryList({u"daybook.sqlite"_s, u"daybook.sqlite-wal"_s, u"daybook.sqlite-shm"_s,
-                          u"daybook.sqlite.snapshots"_s, u"daybook.sqlite.new-*"_s, u"daybook-damaged-*"_s,
+                          u"daybook.sqlite.snapshots"_s, u"daybook.sqlite.new-*"_s, version2DamagedFiles,
                           u"import-journal-*.bin"_s, u"import-options-*.ini"_s, u"second-device-*"_s});
     for (QString &file : files)
         file = folder.filePath(file);
@@ -238,6 +240,8 @@ QStringList version2Files(const ProfilePaths &paths)
 
 bool hasUnconvertedData(const ProfilePaths &paths)
 {
+    if (!QDir(paths.path()).entryList({version2DamagedFiles}).isEmpty())
+        return true;
     const QString database = version2DatabasePath(paths);
     if (!QFile::exists(database))
         return !listSnapshots(database).isEmpty();

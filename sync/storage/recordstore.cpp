@@ -13,6 +13,7 @@
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/downloadstate.h"
 #include "sync/storage/tables/storecontext.h"
 
 #include <QScopeGuard>
@@ -899,9 +900,7 @@ Result<qint64> RecordStore::queueLength(int limit) const
 
 Result<bool> RecordStore::hasPulled() const
 {
-    return selectOne(
-        *d->context->connection, u"SELECT change_cursor <> '' FROM accounts WHERE account_id = ?"_s,
-        [](const Statement &row) -> Result<bool> { return row.flag(0); }, account().id);
+    return isDownloadComplete(*d->context->connection, account().id);
 }
 
 Result<QList<FailureGroup>> RecordStore::failureGroups() const

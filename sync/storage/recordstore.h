@@ -263,7 +263,7 @@ public:
     Result<RecordCounts> recordCounts() const;
     /// Counts the unfinished operations up to \p limit. The time does not depend on the remaining operations.
     Result<qint64> queueLength(int limit) const;
-    Result<bool> hasPulled() const;                    ///< true once a page of changes has been applied
+    Result<bool> hasPulled() const;                    ///< true if all pages were read since the sign-in
     Result<QList<FailureGroup>> failureGroups() const; ///< most frequent first
     Result<qint64> awaitingResponseCount() const;      ///< operations sent without a response so far
     Result<QueueMetrics> metrics() const;              ///< scans all operations and attempts

@@ -28,6 +28,12 @@ struct ApplicationFixture : StoreFixture
 
     /// Notifies the application that the test has changed the database.
     void reload() const { Q_EMIT application->singleInstance().dataChanged(); }
+    /// Stores an empty page of the change feed, which ends the feed if \p isLast is true.
+    void download(bool isLast = true)
+    {
+        const PullPosition position = unwrap(syncStore->pullPosition());
+        QVERIFY(unwrap(syncStore->applyChanges(position, {}, position.cursor + u'c', isLast, {})).isApplied);
+    }
     /// Signs in to another account, as another process would.
     void switchAccount()
     {

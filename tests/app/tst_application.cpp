@@ -459,6 +459,7 @@ void TestApplication::importsInBackground()
         file.write("2026-04-03;" + QByteArray::number(i) + ";Food;row\n");
     file.close();
     m_application->workspace().importExport().importFile(file.fileName());
+    WAIT_VERIFY(driver().dialog<ImportDialog>()); // It follows the first download.
     auto *dialog = window().findChild<ImportDialog *>();
     const auto button = [dialog] { return dialog->findChild<QPushButton *>(QStringLiteral("importButton")); };
     WAIT_VERIFY(button()->isEnabled());
@@ -487,6 +488,7 @@ void TestApplication::importsInBackground()
 void TestApplication::importResultDoesNotReachNextAccount()
 {
     signIn(QStringLiteral("ana"));
+    WAIT_VERIFY(store().hasPulled().value());
     const auto previewFile = [this](const QByteArray &rows) -> QPushButton * {
         const QString path = m_folder->filePath(QStringLiteral("rows.csv"));
         if (!overwriteFile(path, rows))

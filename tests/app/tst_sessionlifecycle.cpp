@@ -5,6 +5,7 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/accounthelpers.h"
+#include "tests/support/files.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
@@ -165,6 +166,45 @@ private Q_SLOTS:
         WindowDriver::click(*dialog, "removeButton");
         WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "closeButton")->isVisible());
         QVERIFY(drafts.isEmpty());
+    }
+
+    void removalAsksBeforeDeletingDamagedFiles_data()
+    {
+        QTest::addColumn<bool>("isResumed");
+        QTest::addColumn<bool>("isConfirmed");
+        QTest::newRow("declined") << false << false;
+        QTest::newRow("confirmed after a restart") << true << true;
+    }
+
+    void removalAsksBeforeDeletingDamagedFiles()
+    {
+        QFETCH(bool, isResumed);
+        QFETCH(bool, isConfirmed);
+        const QString path = dataFolder().path() + "/daybook3-damaged-2026.sqlite"_L1;
+        QVERIFY(overwriteFile(path, "an entry of bob"));
+        if (isResumed) {
+            const AccountId id = viewState().account.id;
+            m_application.reset();
+            QVERIFY(AccountManager(dataFolder().database()).scheduleRemoval(id, true) && restart());
+        }
+        const WindowDriver driver(*m_application);
+        if (!isResumed) {
+            WAIT_COMPARE(viewState().queue.unfinished(), 0);
+            driver.trigger("signOutAction");
+            WindowDriver::click(*driver.dialog<SignOutDialog>(), "removeRadioButton");
+            WindowDriver::click(*driver.dialog<SignOutDialog>(), "signOutButton");
+        }
+        WAIT_VERIFY(driver.dialog<RemoveDataDialog>());
+        auto *dialog = driver.dialog<RemoveDataDialog>();
+        WAIT_VERIFY(childNamed<QAbstractButton>(*dialog, "deleteDamagedButton")->isVisible());
+        QVERIFY(QFile::exists(path));
+        if (isConfirmed)
+            WindowDriver::click(*dialog, "deleteDamagedButton");
+        else
+            QTest::keyClick(dialog, Qt::Key_Return);
+        WAIT_COMPARE(QFile::exists(path), !isConfirmed);
+        m_application.reset(); // Waits for all jobs.
+        QCOMPARE(QFile::exists(path), !isConfirmed);
     }
 
     void resumesRemovalAtStart()

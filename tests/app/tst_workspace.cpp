@@ -312,6 +312,7 @@ private Q_SLOTS:
     void accountChangeDeletesDialog()
     {
         QFETCH(QByteArray, action);
+        m_fixture->download();
         QGuiApplication::clipboard()->setText(u"2026-04-03\t5\n"_s);
         driver().selectEntry(m_id);
         driver().trigger(action.constData());
@@ -326,6 +327,7 @@ private Q_SLOTS:
 
     void pastePreviewsBeforeImporting()
     {
+        m_fixture->download();
         m_fixture->table().setFocus();
         QGuiApplication::clipboard()->clear();
         QTest::keyClick(&m_fixture->table(), Qt::Key_V, Qt::ControlModifier);
@@ -351,6 +353,7 @@ private Q_SLOTS:
 
     void importsDroppedFile()
     {
+        m_fixture->download();
         QMimeData dragged;
         for (const auto &[url, isFile] :
              {std::pair("https://sync.example/a.csv", false), std::pair("file:///tmp/a.csv", true)}) {

@@ -84,7 +84,7 @@ Result<void> runCommandSteps(const QDir &parent, const QDir &programs, qint64 si
                        runs, samplePassword.toUtf8() + '\n');
     };
 
-    // The first sync writes the daily snapshot, so that no background process disturbs a measurement.
+    // The first sync writes the daily snapshot, so that no measured command does.
     RunMeasurements setup;
     for (const char *device : {"first", "second"})
         TRY(run(device,

@@ -15,6 +15,7 @@
 #include "tests/bench/eventloopmonitor.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/syncrunner.h"
+#include "ui/account/downloaddialog.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
@@ -288,6 +289,7 @@ int runImport(const QStringList &arguments)
     window.resize(windowSize);
     window.pages().activatePage({Destination::Page::AllEntries});
     application.workspace().importExport().importFile(arguments.at(3));
+    window.findChild<DownloadDialog *>()->accept(); // The account has no server to download from.
     auto *dialog = window.findChild<ImportDialog *>();
 
     EventLoopMonitor monitor;

@@ -89,15 +89,15 @@ Result<double> Testbed::importRows(qint64 count)
 {
     const QString path = m_folder.filePath(QStringLiteral("rows.csv"));
     TRY(benchmarkAccount(databasePath()));
-    // Otherwise, the CLI would start a snapshot process that is still running during the next measurement.
+    // Otherwise, the CLI would write a snapshot during the measurement.
     TRY(createDailySnapshot({databasePath(), daybookSchema()}, SystemClock().now()));
     TRY(writeSampleCsv(path, count));
     QProcess cli;
     QElapsedTimer timer;
     timer.start();
-    cli.start(
-        QCoreApplication::applicationDirPath() + QLatin1String("/daybook-cli"),
-        {QStringLiteral("import"), path, QStringLiteral("--accept"), QStringLiteral("--data"), dataFolder()});
+    cli.start(QCoreApplication::applicationDirPath() + QLatin1String("/daybook-cli"),
+              {QStringLiteral("import"), path, QStringLiteral("--accept"), QStringLiteral("--no-sync"),
+               QStringLiteral("--data"), dataFolder()});
     TRY(waitForSuccess(cli));
     return elapsedMs(timer);
 }

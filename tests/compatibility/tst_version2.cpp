@@ -336,9 +336,7 @@ private Q_SLOTS:
         QVERIFY(m_system->signInOn(desktop));
         for (const Installation *device :
              isLaptopFirst ? QList{&laptop(), &desktop} : QList{&desktop, &laptop()}) {
-            if (pullsFirst)
-                sync(*device);
-            run(*device, u"convert"_s);
+            run(*device, pullsFirst ? u"convert"_s : u"convert --no-sync"_s);
             sync(*device);
             run(*device, u"verify"_s);
         }
@@ -388,8 +386,7 @@ private Q_SLOTS:
         Installation twin(m_system->path(u"twin"_s));
         install(twin, u"laptop"_s);
         QVERIFY(m_system->signInOn(twin));
-        sync(twin);
-        run(twin, u"convert"_s);
+        run(twin, u"convert"_s); // Downloads the account first.
         sync(twin);
         QCOMPARE(stateOf(twin, u"stale"_s), u"7"_s);
         const auto renamed = unwrap(openStore(twin)->trackers()).findByTitle(u"Mass"_s);
@@ -542,6 +539,18 @@ private Q_SLOTS:
         run(laptop(), u"convert --erase --force"_s);
         QCOMPARE(filesContaining(laptop().dataFolder(), "both-edited"), QStringList());
         compareEntries(laptop(), u"local"_s);
+    }
+
+    void damagedFileBlocksErasure()
+    {
+        install(laptop(), u"desktop"_s);
+        run(laptop(), u"convert"_s);
+        const QString path = laptop().dataFolder() + "/daybook-damaged-2026.sqlite"_L1;
+        QVERIFY(overwriteFile(path, "an entry of bob"));
+        run(laptop(), u"convert --erase"_s, 2);
+        QVERIFY(QFile::exists(path));
+        run(laptop(), u"convert --erase --force"_s);
+        QVERIFY(!QFile::exists(path));
     }
 
     void laterChangeInOldDatabaseBlocksErasure()

@@ -4,7 +4,10 @@
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
+#include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
+
+#include <DaybookSync/SnapshotFolder>
 
 namespace daybook::tst_cliretention {
 
@@ -50,6 +53,22 @@ private Q_SLOTS:
             QCOMPARE(device.runCli({u"add"_s, u"General"_s, u"2"_s}).exitCode, 0);
             QCOMPARE(rowCount(device, u"record_history"_s), day <= 30 ? 1 : 0);
         }
+    }
+
+    /// A service manager or a container kills all remaining processes when the command exits.
+    void writesSnapshotOfLargeDatabaseBeforeExit()
+    {
+        const QTemporaryDir folder;
+        Installation device(folder.path());
+        const QString path = ProfilePaths(device.dataFolder()).databasePath();
+        QCOMPARE(device.runCli({u"add"_s, u"General"_s, u"1"_s}).exitCode, 0);
+        QCOMPARE(modifySqliteFile(path, u"INSERT INTO meta VALUES ('padding', hex(zeroblob(3000000)))"_s), 1);
+
+        device.setClockOffset(std::chrono::days(2));
+        QCOMPARE(device.runCli({u"add"_s, u"General"_s, u"2"_s, u"--note"_s, u"overdue"_s}).exitCode, 0);
+        const QList<Snapshot> snapshots = listSnapshots(path);
+        QCOMPARE(snapshots.size(), 2);
+        QVERIFY(fileContents(snapshots.first().path).contains("overdue"));
     }
 
     void skipsRowOfPurgedPair()

@@ -188,6 +188,39 @@ private Q_SLOTS:
         QVERIFY2(QString::fromUtf8(json).contains(QRegularExpression(newestEntry)), json);
     }
 
+    void asksBeforeImportWithoutDownload()
+    {
+        m_system->server.kill();
+        QVERIFY(overwriteFile(m_system->path(u"in.csv"_s), "date,value\n2026-04-03,1\n"));
+        for (const int count : {0, 1}) {
+            m_screen.clear();
+            start(u"daybook-cli --data FOLDER/client/data import FOLDER/in.csv --accept"_s);
+            WAIT_VERIFY(screen().contains("Continue anyway? [y/N] "));
+            type(count > 0 ? "y\n" : "\n");
+            QVERIFY(m_process->waitForFinished(testTimeoutMs));
+            QCOMPARE(m_process->exitCode(), 1 - count);
+            const QJsonObject list = m_system->client.runCli({u"list"_s, u"--json"_s}).json();
+            QCOMPARE(list.value("entries"_L1).toArray().size(), count);
+        }
+    }
+
+    void asksBeforeDeletingDamagedFiles()
+    {
+        const QString path = m_system->client.dataFolder() + "/daybook3-damaged-2026.sqlite"_L1;
+        QVERIFY(overwriteFile(path, "an entry of bob"));
+        for (const bool isConfirmed : {false, true}) {
+            QVERIFY(m_system->signInOn(m_system->client));
+            m_screen.clear();
+            start(u"daybook-cli --data FOLDER/client/data sign-out --remove-data"_s);
+            WAIT_VERIFY(screen().contains("? [y/N] "));
+            QVERIFY2(m_screen.contains("other accounts lose"), m_screen);
+            type(isConfirmed ? "y\n" : "\n");
+            QVERIFY(m_process->waitForFinished(testTimeoutMs));
+            QCOMPARE(m_process->exitCode(), 0);
+            QCOMPARE(QFile::exists(path), !isConfirmed);
+        }
+    }
+
     void showsAndClearsProgress_data()
     {
         QTest::addColumn<QString>("command");

@@ -42,8 +42,11 @@ private Q_SLOTS:
         if (isAdopted)
             QCOMPARE(device.runCli({u"import"_s, file}).exitCode, 0);
         QVERIFY(setup.signInOn(device));
-        QCOMPARE(device.runCli(isAdopted ? QStringList{u"adopt"_s} : QStringList{u"import"_s, file}).exitCode,
-                 0);
+        QCOMPARE(
+            device
+                .runCli(isAdopted ? QStringList{u"adopt"_s} : QStringList{u"import"_s, file, u"--no-sync"_s})
+                .exitCode,
+            0);
         const ProcessResult synced = device.runCli({u"sync"_s});
         QVERIFY(setup.serverEntries() == before);
         QCOMPARE(synced.exitCode, 4);

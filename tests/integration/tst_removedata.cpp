@@ -3,6 +3,7 @@
 #include "models/tracker/tracker.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
+#include "tests/support/files.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
@@ -107,13 +108,32 @@ private Q_SLOTS:
         QCOMPARE(filesWithNote(), QStringList());
     }
 
+    void deletesDamagedFilesOnlyOnRequest()
+    {
+        const QString path = m_fixture->client.dataFolder() + "/daybook3-damaged-2026.sqlite"_L1;
+        QVERIFY(overwriteFile(path, "confidential, and the last copy of an entry of bob"));
+        const ProcessResult removal = cli(u"sign-out --remove-data --force --yes --json"_s);
+        QVERIFY2(removal.exitCode == 4 && removal.errorOutput.contains("other accounts lose"),
+                 removal.description());
+        QCOMPARE(removal.json().value("damagedFiles"_L1).toArray().size(), 1);
+        QCOMPARE(filesWithNote(), QStringList{path});
+
+        QVERIFY(m_fixture->signInOn(m_fixture->client));
+        QCOMPARE(cli(u"sign-out --remove-data --delete-damaged"_s).exitCode, 0);
+        QCOMPARE(filesWithNote(), QStringList());
+    }
+
     void nextCommandResumesAfterCrash()
     {
+        const QString damaged = m_fixture->client.dataFolder() + "/daybook3-damaged-2026.sqlite"_L1;
+        QVERIFY(overwriteFile(damaged, "an entry of bob"));
         m_fixture->client.setEnvironment(u"DAYBOOK_CRASH_AT"_s,
                                          QString::fromLatin1(failpointName(Failpoint::SignedOutLocally)));
         QCOMPARE(cli(u"sign-out --remove-data"_s).exitCode, failpointExitCode);
         QVERIFY(!filesWithNote().isEmpty());
-        QVERIFY(!cli(u"export - --username ana"_s).output.contains("confidential"));
+        const ProcessResult next = cli(u"export - --username ana"_s);
+        QVERIFY(!next.output.contains("confidential"));
+        QVERIFY(QFile::exists(damaged) && next.errorOutput.contains("daybook3-damaged-2026"));
         QCOMPARE(filesWithNote(), QStringList());
     }
 

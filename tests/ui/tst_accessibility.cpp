@@ -10,6 +10,7 @@
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/deleteaccountdialog.h"
+#include "ui/account/downloaddialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/removedatadialog.h"
 #include "ui/account/signindialog.h"
@@ -409,6 +410,18 @@ private Q_SLOTS:
         add("remove data", RemoveDataDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new RemoveDataDialog(QStringLiteral("ana"), &f.window);
             dialog->warnAboutSignedOutAccount();
+            dialog->open();
+        });
+        add("damaged files", RemoveDataDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new RemoveDataDialog(QStringLiteral("ana"), &f.window);
+            dialog->offerToDeleteDamagedFiles({QStringLiteral("/data/daybook3-damaged-2026-05-01.sqlite")});
+            dialog->open();
+        });
+        add("download", DownloadDialog::staticMetaObject, [](WindowFixture &f) {
+            ViewState state;
+            state.service.connection = ServiceStatus::Connection::NotReachable;
+            auto *dialog = new DownloadDialog(&f.window);
+            dialog->setViewState(state);
             dialog->open();
         });
         add("local entries prompt", QMessageBox::staticMetaObject, [](WindowFixture &f) {

@@ -6,6 +6,7 @@
 
 #include <QBoxLayout>
 #include <QDialogButtonBox>
+#include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
 #include <QProgressBar>
@@ -44,6 +45,8 @@ RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
     m_removeButton->setEnabled(false);
     m_retryButton = buttons->addButton(tr("Retry"), QDialogButtonBox::ActionRole);
     m_retryButton->setObjectName(u"retryButton"_s);
+    m_deleteButton = buttons->addButton(tr("Delete Damaged Files"), QDialogButtonBox::ActionRole);
+    m_deleteButton->setObjectName(u"deleteDamagedButton"_s);
 
     auto *confirmationLayout = new QHBoxLayout;
     confirmationLayout->addWidget(m_confirmationLabel);
@@ -60,23 +63,15 @@ RemoveDataDialog::RemoveDataDialog(const QString &username, QWidget *parent)
             [this](const QString &text) { m_removeButton->setEnabled(text.trimmed() == m_username); });
     connect(m_removeButton, &QPushButton::clicked, this, &RemoveDataDialog::removalConfirmed);
     connect(m_retryButton, &QPushButton::clicked, this, &RemoveDataDialog::retryRequested);
+    connect(m_deleteButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT deletionConfirmed(m_damagedFiles); });
     connect(buttons, &QDialogButtonBox::rejected, this, &RemoveDataDialog::reject);
     setPhase(Phase::Comparing, tr("Checking that the server has all entries…"));
 }
 
-void RemoveDataDialog::addDamagedFilesNote()
-{
-    addNote(tr("The removal includes the damaged database files that Recover Entries kept."));
-}
-
 void RemoveDataDialog::addJournalDraftNote()
 {
-    addNote(tr("The removal includes the draft of a journal entry."));
-}
-
-void RemoveDataDialog::addNote(const QString &text)
-{
-    auto *label = new QLabel(text, this);
+    auto *label = new QLabel(tr("The removal includes the draft of a journal entry."), this);
     label->setWordWrap(true);
     auto *mainLayout = qobject_cast<QBoxLayout *>(contentsLayout(*this));
     mainLayout->insertWidget(mainLayout->indexOf(m_textLabel) + 1, label);
@@ -145,6 +140,21 @@ void RemoveDataDialog::showRemoved()
                                  "including automatic backups, were not changed."));
 }
 
+void RemoveDataDialog::offerToDeleteDamagedFiles(const QStringList &files, const QString &problem)
+{
+    m_damagedFiles = files;
+    QStringList names;
+    for (const QString &path : files)
+        names += QFileInfo(path).fileName();
+    setPhase(Phase::OfferingDeletion,
+             tr("The account's data was removed, except from these damaged files in the data folder, which "
+                "Daybook cannot edit:") +
+                 u"\n\n"_s + names.join(u'\n') + u"\n\n"_s +
+                 tr("They may also have the only copy of entries of other accounts, or of entries without an "
+                    "account. If you delete the files, those entries are lost permanently."),
+             problem);
+}
+
 void RemoveDataDialog::showNotRemoved(const Error &error)
 {
     setPhase(Phase::Finished, tr("No data was removed."), errorText(error));
@@ -173,12 +183,14 @@ void RemoveDataDialog::setPhase(Phase phase, const QString &text, const QString 
     else
         m_warning->showError(warning);
     const bool isConfirming = phase == Phase::Confirming;
-    const bool hasResult = phase == Phase::Incomplete || phase == Phase::Finished;
+    const bool hasResult =
+        phase == Phase::Incomplete || phase == Phase::OfferingDeletion || phase == Phase::Finished;
     m_progressBar->setVisible(!isConfirming && !hasResult);
     m_confirmationLabel->setVisible(isConfirming);
     m_confirmationEdit->setVisible(isConfirming);
     m_removeButton->setVisible(isConfirming);
     m_retryButton->setVisible(phase == Phase::Incomplete);
+    m_deleteButton->setVisible(phase == Phase::OfferingDeletion);
     m_cancelButton->setVisible(!hasResult);
     m_cancelButton->setEnabled(phase != Phase::Removing);
     m_closeButton->setVisible(hasResult);

@@ -25,8 +25,6 @@ class RemoveDataDialog final : public QDialog
 public:
     explicit RemoveDataDialog(const QString &username, QWidget *parent = nullptr);
 
-    /// Adds a note that the removal also deletes the damaged database files of an earlier recovery.
-    void addDamagedFilesNote();
     /// Adds a note that the removal also deletes the draft of a journal entry.
     void addJournalDraftNote();
     /// Shows that the comparison has read \p count entries from the server.
@@ -41,6 +39,9 @@ public:
 
     void showRemoving();
     void showRemoved();
+    /// Shows that the removal has kept the damaged \p files, and asks whether to delete them. \p problem
+    /// describes a failed attempt to do so.
+    void offerToDeleteDamagedFiles(const QStringList &files, const QString &problem = {});
     /// Shows that \p error prevented the removal from starting.
     void showNotRemoved(const Error &error);
     /// Shows that \p error interrupted the removal, and offers to retry.
@@ -52,15 +53,16 @@ public Q_SLOTS:
 Q_SIGNALS:
     void removalConfirmed();
     void retryRequested();
+    void deletionConfirmed(const QStringList &damagedFiles);
 
 private:
-    enum class Phase { Comparing, Confirming, Removing, Incomplete, Finished };
+    enum class Phase { Comparing, Confirming, Removing, Incomplete, OfferingDeletion, Finished };
 
-    void addNote(const QString &text);
     void askForConfirmation(const QString &warning, const QString &advice);
     void setPhase(Phase phase, const QString &text, const QString &warning = {});
 
     QString m_username;
+    QStringList m_damagedFiles;
     Phase m_phase = Phase::Comparing;
     InlineMessage *m_warning;
     QLabel *m_textLabel;
@@ -69,6 +71,7 @@ private:
     QLineEdit *m_confirmationEdit;
     QPushButton *m_removeButton = nullptr;
     QPushButton *m_retryButton = nullptr;
+    QPushButton *m_deleteButton = nullptr;
     QPushButton *m_cancelButton = nullptr;
     QPushButton *m_closeButton = nullptr;
 };

@@ -3,9 +3,9 @@
 #include "app/profile/accountregistry.h"
 #include "app/profile/journaldrafts.h"
 #include "ui/account/removedatadialog.h"
+#include "ui/presentation/errortext.h"
 
 #include <DaybookSync/DatabaseInternals>
-#include <DaybookSync/Recovery>
 
 namespace daybook {
 
@@ -45,11 +45,11 @@ void DataRemovalController::remove(const Account &account)
 void DataRemovalController::resume()
 {
     m_queue.run([paths = m_paths](const Progress &) { return resumeRemovals(paths); },
-                [this](const Result<void> &result, bool) {
-                    if (result || m_dialog)
+                [this](const Result<QStringList> &damagedFiles, bool) {
+                    if ((damagedFiles && damagedFiles->isEmpty()) || m_dialog)
                         return;
                     openDialog({});
-                    m_dialog->showIncomplete(result.error());
+                    showResult(damagedFiles);
                 });
 }
 
@@ -57,8 +57,7 @@ void DataRemovalController::openDialog(const QString &username)
 {
     m_dialog = new RemoveDataDialog(username, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
-    if (!damagedDatabaseFiles(m_paths.databasePath()).isEmpty())
-        m_dialog->addDamagedFilesNote();
+    connect(m_dialog, &RemoveDataDialog::deletionConfirmed, this, &DataRemovalController::deleteFiles);
     connect(m_dialog, &RemoveDataDialog::retryRequested, this, &DataRemovalController::finishRemoval);
     connect(m_dialog, &RemoveDataDialog::finished, this, [this] {
         m_comparison.cancel();
@@ -109,12 +108,32 @@ void DataRemovalController::finishRemoval()
 {
     m_dialog->showRemoving();
     m_queue.run([paths = m_paths](const Progress &) { return finishRemovals(paths); },
-                [this](const Result<void> &result, bool) {
+                [this](const Result<QStringList> &damagedFiles, bool) {
                     Q_EMIT removalEnded();
+                    if (m_dialog)
+                        showResult(damagedFiles);
+                });
+}
+
+void DataRemovalController::showResult(const Result<QStringList> &damagedFiles)
+{
+    if (!damagedFiles)
+        m_dialog->showIncomplete(damagedFiles.error());
+    else if (damagedFiles->isEmpty())
+        m_dialog->showRemoved();
+    else
+        m_dialog->offerToDeleteDamagedFiles(*damagedFiles);
+}
+
+void DataRemovalController::deleteFiles(const QStringList &damagedFiles)
+{
+    m_dialog->showRemoving();
+    m_queue.run([damagedFiles](const Progress &) { return deleteDamagedFiles(damagedFiles); },
+                [this, damagedFiles](const Result<void> &result, bool) {
                     if (m_dialog && result)
                         m_dialog->showRemoved();
                     else if (m_dialog)
-                        m_dialog->showIncomplete(result.error());
+                        m_dialog->offerToDeleteDamagedFiles(damagedFiles, errorText(result.error()));
                 });
 }
 

@@ -32,7 +32,8 @@ public:
     /// \p account was signed in when the user chose it, has no journal draft, and a comparison shows that the
     /// server has all data.
     void remove(const Account &account);
-    /// Completes the removals that an earlier process left unfinished. Shows the dialog only on failure.
+    /// Completes the removals that an earlier process left unfinished. Shows the dialog only on failure,
+    /// or if damaged files remain.
     void resume();
 
 Q_SIGNALS:
@@ -46,6 +47,8 @@ private:
     void compare(const Account &account);
     void scheduleRemoval(const Account &account, Loss loss);
     void finishRemoval();
+    void showResult(const Result<QStringList> &damagedFiles);
+    void deleteFiles(const QStringList &damagedFiles);
 
     ProfilePaths m_paths;
     Database &m_database;

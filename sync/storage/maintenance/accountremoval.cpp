@@ -1,7 +1,6 @@
 #include "sync/storage/maintenance/accountremoval.h"
 
 #include "sync/storage/maintenance/dailysnapshot_p.h"
-#include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/maintenance/secureerase.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -9,7 +8,7 @@
 #include "sync/storage/tables/localownership.h"
 #include "sync/storage/tables/opendatabase.h"
 
-#include <QFile>
+#include <QCryptographicHash>
 
 using namespace Qt::StringLiterals;
 
@@ -19,6 +18,24 @@ namespace {
 
 /// Followed by an account id, forms the `meta` key of the account's record ids, a JSON array of hex strings.
 constexpr QLatin1StringView removedRecordsKeyPrefix("removed_records_");
+/// Followed by an account id, forms the `meta` key of the usernameDigest() of the account.
+constexpr QLatin1StringView removedUserKeyPrefix("removed_user_");
+
+/// An account whose rows are deleted from the database, but not yet from the snapshots.
+struct RemovedAccount
+{
+    Account account;
+    QString recordIds; ///< see removedRecordsKeyPrefix
+    QString user;      ///< see removedUserKeyPrefix
+};
+
+/// Identifies the accounts that can replace each other, without keeping the username in the file.
+QString usernameDigest(const Account &account)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(account.username.toCaseFolded().toUtf8(), QCryptographicHash::Sha256)
+            .toHex());
+}
 
 /// A table whose rows belong to accounts.
 struct AccountTable
@@ -65,9 +82,13 @@ Result<void> deleteAccountRows(Connection &connection, AccountId id)
     return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
         AccountRepository accounts(connection);
         TRY(execute(connection, u"PRAGMA defer_foreign_keys = ON"_s));
+        const auto account = accounts.byId(id); // An interrupted removal may have deleted the row.
         TRY_ASSIGN(const bool isRemoved, accounts.removeIfScheduled(transaction, id));
         if (!isRemoved)
             return {};
+        TRY(account);
+        TRY(execute(connection, u"INSERT OR REPLACE INTO meta VALUES (? || ?, ?)"_s, removedUserKeyPrefix, id,
+                    usernameDigest(*account)));
         TRY_ASSIGN(const auto tables, accountTables(connection));
         TRY(storeRecordIds(connection, transaction, tables, id));
         for (const AccountTable &table : tables)
@@ -85,18 +106,26 @@ Result<void> rewriteDatabase(Connection &connection)
     return truncateWal(connection);
 }
 
-/// Deletes \p account and the records in the JSON array \p recordIds from \p snapshot. If \p ownsLocalRecords
-/// is true, also empties the local-only account.
-Result<void> deleteSnapshotRows(Connection &snapshot, Transaction &, const Account &account,
-                                const QString &recordIds, bool ownsLocalRecords)
+/// Deletes \p removed from \p snapshot, and its records from the accounts that may have had them before a
+/// transfer. \p localOwner is the localRecordOwner() of the snapshot.
+Result<void> deleteSnapshotRows(Connection &snapshot, Transaction &, const RemovedAccount &removed,
+                                std::optional<AccountId> localOwner)
 {
+    const Account &account = removed.account;
     TRY(execute(snapshot, u"PRAGMA defer_foreign_keys = ON"_s));
     TRY_ASSIGN(auto tables, accountTables(snapshot));
-    if (ownsLocalRecords) {
-        TRY_ASSIGN(const Account localOnly, AccountRepository(snapshot).localOnly());
+    TRY_ASSIGN(const Account localOnly, AccountRepository(snapshot).localOnly());
+    if (localOwner == account.id) {
         for (const AccountTable &table : std::as_const(tables))
             TRY(execute(snapshot, u"DELETE FROM %1 WHERE account_id = ?"_s.arg(table.name), localOnly.id));
     }
+    // Another user can have a record with the same id, such as an imported row, that the database has lost.
+    TRY_ASSIGN(auto sources, AccountRepository(snapshot).serverAccounts());
+    sources.removeIf([&removed](const Account &other) {
+        return other.username.isEmpty() || usernameDigest(other) != removed.user;
+    });
+    if (!localOwner)
+        sources += localOnly;
     tables.append({u"accounts"_s, {}});
     for (const AccountTable &table : std::as_const(tables)) {
         // The account may have had another address. If the database was recreated, it had another local id.
@@ -105,39 +134,39 @@ Result<void> deleteSnapshotRows(Connection &snapshot, Transaction &, const Accou
             u"DELETE FROM %1 WHERE account_id IN (SELECT account_id FROM accounts "
             "WHERE server_account_id = ? AND (server_origin = ? OR account_id = ?))"_s.arg(table.name),
             account.serverAccountId, account.serverOrigin, account.id));
-        if (!table.recordIdColumn.isEmpty())
-            TRY(execute(snapshot,
-                        u"DELETE FROM %1 WHERE hex(%2) IN (SELECT value FROM json_each(?))"_s.arg(
-                            table.name, table.recordIdColumn),
-                        recordIds));
+        if (table.recordIdColumn.isEmpty())
+            continue;
+        for (const Account &source : std::as_const(sources))
+            TRY(execute(
+                snapshot,
+                u"DELETE FROM %1 WHERE account_id = ? "
+                "AND hex(%2) IN (SELECT value FROM json_each(?))"_s.arg(table.name, table.recordIdColumn),
+                source.id, removed.recordIds));
     }
     return {};
 }
 
-/// Erases \p accounts from the snapshots, and deletes the damaged copies of the database.
+/// Erases \p accounts from the snapshots.
 Result<void> eraseFromCopies(Connection &connection, const DatabaseHandle &database,
                              const QList<Account> &accounts)
 {
-    QStringList recordIds;
+    const QString select = u"SELECT value FROM meta WHERE key = ? || ?"_s;
+    QList<RemovedAccount> removals;
     for (const Account &account : accounts) {
-        TRY_ASSIGN(const auto ids, selectFirst(connection, u"SELECT value FROM meta WHERE key = ? || ?"_s,
-                                               readText, removedRecordsKeyPrefix, account.id));
-        recordIds += ids.value_or(u"[]"_s);
+        TRY_ASSIGN(const auto ids,
+                   selectFirst(connection, select, readText, removedRecordsKeyPrefix, account.id));
+        TRY_ASSIGN(const auto user,
+                   selectFirst(connection, select, readText, removedUserKeyPrefix, account.id));
+        removals.append({account, ids.value_or(u"[]"_s), user.value_or(QString())});
     }
-    auto result = eraseFromSnapshots(database, [&](Connection &snapshot) {
+    return eraseFromSnapshots(database, [&](Connection &snapshot) {
         return runInTransaction(snapshot, [&](Transaction &transaction) -> Result<void> {
             TRY_ASSIGN(const auto owner, localRecordOwner(connection, snapshot));
-            for (qsizetype i = 0; i < accounts.size(); ++i)
-                TRY(deleteSnapshotRows(snapshot, transaction, accounts[i], recordIds[i],
-                                       owner == accounts[i].id));
+            for (const RemovedAccount &removed : std::as_const(removals))
+                TRY(deleteSnapshotRows(snapshot, transaction, removed, owner));
             return {};
         });
     });
-    for (const QString &path : damagedDatabaseFiles(database.path))
-        if (!QFile::remove(path) && QFile::exists(path))
-            result =
-                Error{ErrorKind::InvalidArgument, u"cannot delete %1; check its permissions"_s.arg(path)};
-    return result;
 }
 
 } // namespace
@@ -160,8 +189,8 @@ Result<void> finishPendingRemovals(const DatabaseHandle &database)
     TRY(rewritten);
     return runInTransaction(*connection, [&](Transaction &transaction) -> Result<void> {
         for (const Account &account : std::as_const(accounts)) {
-            TRY(execute(*connection, u"DELETE FROM meta WHERE key = ? || ?"_s, removedRecordsKeyPrefix,
-                        account.id));
+            TRY(execute(*connection, u"DELETE FROM meta WHERE key IN (? || ?, ? || ?)"_s,
+                        removedRecordsKeyPrefix, account.id, removedUserKeyPrefix, account.id));
             TRY(repository.clearPendingRemoval(transaction, account.id));
         }
         return {};

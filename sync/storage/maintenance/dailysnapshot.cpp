@@ -8,12 +8,32 @@
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/opendatabase.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QLockFile>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Moves \p snapshot and its journals to the damagedDatabaseFiles(). Even a damaged file may have the last
+/// copy of another account's records.
+Result<void> keepAsDamagedFile(const QString &databasePath, const Snapshot &snapshot)
+{
+    const QFileInfo database(databasePath);
+    const QString target = database.dir().filePath(
+        u"%1-damaged-%2"_s.arg(database.completeBaseName(), QFileInfo(snapshot.path).fileName()));
+    for (const auto suffix : {"-wal"_L1, "-shm"_L1, "-journal"_L1, ""_L1}) {
+        if (QFile file(snapshot.path + suffix); file.exists() && !file.rename(target + suffix))
+            return Error{ErrorKind::StoreUnavailable,
+                         u"cannot move %1: %2"_s.arg(file.fileName(), file.errorString())};
+    }
+    return {};
+}
+
+} // namespace
 
 bool isDailySnapshotDue(const QString &databasePath, Instant now)
 {
@@ -61,9 +81,8 @@ Result<void> eraseFromSnapshots(const DatabaseHandle &database,
     };
     for (const Snapshot &snapshot : listSnapshots(database.path)) {
         auto erased = eraseFrom(snapshot);
-        // A readable snapshot may have the last copy of another account's records.
         if (!erased && erased.error().kind == ErrorKind::StoreCorrupt)
-            erased = removeSnapshot(snapshot);
+            erased = keepAsDamagedFile(database.path, snapshot);
         if (!erased)
             result = erased;
     }

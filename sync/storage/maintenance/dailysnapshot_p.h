@@ -17,9 +17,10 @@ namespace daybook {
 ///
 /// Waits for a snapshot that is being written, and removes temporary files. Then migrates each snapshot to
 /// \p schema, calls \p erase with a connection to it, and compacts it. Accounts have the same ids as in the
-/// database, unless the database was recreated. A damaged snapshot cannot be edited and is deleted.
+/// database, unless the database was recreated. A damaged snapshot cannot be edited, and is moved to the
+/// damagedDatabaseFiles().
 ///
-/// Fails if a file that may contain the data remains.
+/// Fails if a snapshot that may contain the data remains.
 Result<void> eraseFromSnapshots(const DatabaseHandle &database,
                                 const std::function<Result<void>(Connection &)> &erase);
 

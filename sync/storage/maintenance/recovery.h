@@ -17,7 +17,8 @@ namespace daybook {
 DAYBOOKSYNC_EXPORT Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database,
                                                           const Progress &progress = {});
 
-/// Returns the paths of the damaged files, including their WALs, that recoverDatabase() has kept for \p path.
+/// Returns the paths of the damaged files, including their WALs, that recoverDatabase() has kept for \p path,
+/// and of the damaged snapshots from which data could not be erased.
 DAYBOOKSYNC_EXPORT QStringList damagedDatabaseFiles(const QString &path);
 
 } // namespace daybook

@@ -12,6 +12,7 @@
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/downloadstate.h"
 
 #include <algorithm>
 
@@ -91,6 +92,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         return outdatedPageError();
     if (isCursorCheck)
         return PullResult();
+    TRY(setDownloadComplete(*m_context.connection, transaction, m_context.account.id, isLast));
     PageContext context{history};
     TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(history));
     TRY_ASSIGN(context.hasInvalidRecords, hasInvalidRecords());

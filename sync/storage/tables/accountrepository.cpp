@@ -3,6 +3,7 @@
 #include "sync/storage/queue/backoffstate.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"
+#include "sync/storage/tables/downloadstate.h"
 
 namespace daybook {
 
@@ -122,6 +123,8 @@ Result<Account> AccountRepository::signIn(Transaction &transaction, const Accoun
     TRY_ASSIGN(const auto stored,
                selectAccount(m_connection, "WHERE server_origin = ? AND server_account_id = ?"_L1,
                              account.serverOrigin, account.serverAccountId));
+    // Other devices may have changed the account while it was signed out.
+    TRY(setDownloadComplete(m_connection, transaction, stored.id, false));
     // If a replaced account returns, it must download the records that were transferred out of it.
     TRY(execute(m_connection,
                 u"UPDATE accounts SET change_cursor = '' WHERE account_id = ? "
@@ -237,7 +240,7 @@ Result<QList<Account>> AccountRepository::pendingRemovals() const
     return accountsInMeta(m_connection, pendingRemovalKeyPrefix);
 }
 
-Result<bool> AccountRepository::removeIfScheduled(Transaction &, AccountId id)
+Result<bool> AccountRepository::removeIfScheduled(Transaction &transaction, AccountId id)
 {
     TRY_ASSIGN(const bool isRemoved, updateOne(m_connection,
                                                u"DELETE FROM accounts WHERE account_id = ? AND signed_in = 0 "
@@ -254,6 +257,7 @@ Result<bool> AccountRepository::removeIfScheduled(Transaction &, AccountId id)
                 "WHERE key = ? || ?"_s,
                 pendingRemovalKeyPrefix, id, pendingRevocationKeyPrefix, id));
     TRY(execute(m_connection, u"DELETE FROM meta WHERE key = ? || ?"_s, replacedAccountKeyPrefix, id));
+    TRY(setDownloadComplete(m_connection, transaction, id, true)); // Deletes its key.
     return true;
 }
 

@@ -338,6 +338,7 @@ void TestRobustnessApplication::quitNeverHangs()
     QFETCH(const QString, activity);
     const int importRows = testSize(8'000, 20'000); // An import stops only between blocks of 64 KiB.
     signIn();
+    WAIT_VERIFY(store().hasPulled().value());
     m_server->suspend();
     add(QStringLiteral("on its way"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);

@@ -2,6 +2,7 @@
 
 #include "sync/storage/maintenance/accounttransfer.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/schema/migrator.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/storefixture.h"
@@ -44,10 +45,7 @@ private Q_SLOTS:
         }
         takeSnapshot();
         const QString newest = listSnapshots(m_fixture->path).first().path;
-        takeSnapshot();
-        QVERIFY(overwriteFile(listSnapshots(m_fixture->path).first().path, "damaged secret"));
-        for (const QString &path : {newest + ".part-abcdef"_L1, m_fixture->path + ".new-abcdef"_L1,
-                                    m_fixture->folder.filePath(u"daybook3-damaged-2026.sqlite-wal"_s)})
+        for (const QString &path : {newest + ".part-abcdef"_L1, m_fixture->path + ".new-abcdef"_L1})
             QVERIFY(overwriteFile(path, "secret"));
 
         unwrap(schedule(m_fixture->account, true));
@@ -58,6 +56,52 @@ private Q_SLOTS:
         const auto snapshot = unwrap(openDatabaseCopy(newest, m_fixture->schema));
         QCOMPARE(unwrap(selectOne(*snapshot, u"SELECT count(*) FROM entries"_s, readNumber)), 40);
         QVERIFY(unwrap(m_accounts->pendingRemovals()).isEmpty());
+    }
+
+    void keepsDamagedFilesAndDamagedSnapshots()
+    {
+        const auto otherStore = openStore(m_fixture->signIn(u"b-1"_s));
+        unwrap(otherStore->create(entryCollection().name, fieldsWith(1, u"last copy"_s)));
+        takeSnapshot();
+        const QString snapshot = listSnapshots(m_fixture->path).first().path;
+        const QByteArray damaged = fileContents(snapshot).replace(0, 16, QByteArray(16, 'x'));
+        QVERIFY(overwriteFile(snapshot, damaged) &&
+                overwriteFile(m_fixture->folder.filePath(u"daybook3-damaged-2026.sqlite"_s), damaged));
+
+        unwrap(schedule(m_fixture->account, true));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
+        const QStringList kept = damagedDatabaseFiles(m_fixture->path);
+        QCOMPARE(kept.size(), 2);
+        for (const QString &path : kept)
+            QCOMPARE(fileContents(path), damaged);
+        QVERIFY(unwrap(m_accounts->pendingRemovals()).isEmpty());
+    }
+
+    void keepsLostRecordWithSameIdOfOtherUser_data()
+    {
+        QTest::addColumn<QString>("username");
+        QTest::addColumn<int>("count");
+        QTest::newRow("another user") << u"bob"_s << 1;
+        QTest::newRow("a replaced account") << u"Ada"_s << 0;
+    }
+
+    void keepsLostRecordWithSameIdOfOtherUser()
+    {
+        QFETCH(const QString, username);
+        m_fixture->addSynced(1);
+        takeSnapshot();
+        const QString path = listSnapshots(m_fixture->path).first().path;
+        { // Only the snapshot has the other account.
+            const auto snapshot = unwrap(openDatabaseCopy(path, m_fixture->schema));
+            unwrap(execute(*snapshot,
+                           u"UPDATE accounts SET server_account_id = 'b-1', username = ? WHERE signed_in"_s,
+                           username));
+        }
+        unwrap(schedule(m_fixture->account, true));
+        unwrap(finishPendingRemovals(m_fixture->handle()));
+        const auto snapshot = unwrap(openDatabaseCopy(path, m_fixture->schema));
+        QTEST(static_cast<int>(unwrap(selectOne(*snapshot, u"SELECT count(*) FROM entries"_s, readNumber))),
+              "count");
     }
 
     void temporaryErrorKeepsSnapshot()
