@@ -361,6 +361,8 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
             const TrackerMapping complete = mapping.completed();
             TRY_ASSIGN(moved, complete.apply(moved));
             tracker = complete.target;
+            for (const QString &warning : removedFieldWarnings(mapping))
+                context.console.printWarning(warning);
         }
         TRY_ASSIGN(const Present present, context.present(store));
         TRY_ASSIGN(const EntryFields edited,

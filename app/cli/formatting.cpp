@@ -6,6 +6,7 @@
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/labelbudget.h"
+#include "models/tracker/trackermapping.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
@@ -200,7 +201,8 @@ QStringList describeTracker(const Tracker &tracker)
     }
     for (const CalculatedField &field : tracker.calculatedFields) {
         const QString units = Calculator::unitsText(tracker, field.formula);
-        lines += field.toField().title() + " = "_L1 + Calculator::formulaText(tracker, field, QLocale::c());
+        lines +=
+            field.toField().title() + " = "_L1 + Calculator::plainFormulaText(tracker, field, QLocale::c());
         if (!units.isEmpty())
             lines.last() += u"  [%1]"_s.arg(units);
         if (field.constants.size() > 1) {
@@ -369,9 +371,10 @@ QJsonObject toJson(const Tracker &tracker)
     }
     QJsonArray formulas;
     for (const CalculatedField &field : tracker.calculatedFields)
-        formulas.append(QJsonObject{{u"name"_s, field.name},
-                                    {u"unit"_s, field.unit},
-                                    {u"formula"_s, Calculator::formulaText(tracker, field, QLocale::c())}});
+        formulas.append(
+            QJsonObject{{u"name"_s, field.name},
+                        {u"unit"_s, field.unit},
+                        {u"formula"_s, Calculator::plainFormulaText(tracker, field, QLocale::c())}});
     QJsonValue reminder;
     if (const auto &stored = tracker.reminder)
         reminder =
@@ -723,6 +726,18 @@ QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasRe
         return u"1 local entry is not in this account. Run 'daybook-cli adopt' to move it.\n"_s;
     return u"%1 local entries are not in this account. Run 'daybook-cli adopt' to move them.\n"_s.arg(
         localEntryCount);
+}
+
+QStringList removedFieldWarnings(const TrackerMapping &mapping)
+{
+    QStringList warnings;
+    for (const TrackerField &from : mapping.source.fields) {
+        if (mapping.hidesValuesOf(from))
+            warnings += toSingleLine(
+                u"The field '%1' stays removed from '%2'. Its values are kept. To show them, run 'daybook-cli tracker edit' with --field '%1'."_s
+                    .arg(mapping.target.field(mapping.keys.value(from.key))->name, mapping.target.title()));
+    }
+    return warnings;
 }
 
 } // namespace daybook

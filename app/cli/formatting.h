@@ -18,6 +18,8 @@
 
 namespace daybook {
 
+struct TrackerMapping;
+
 // JSON output. Scripts depend on the keys.
 QJsonObject toJson(const Record &record, const TrackerList &trackers);
 QJsonObject toJson(const Tracker &tracker);
@@ -69,5 +71,8 @@ QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasRe
 QString removalHint(const QString &command);
 /// Describes the entries of a signed-out account, and the commands that give access to them.
 QString toText(const SignedOutAccount &summary);
+
+/// Returns a warning for each field whose values \p mapping moves to a removed field.
+QStringList removedFieldWarnings(const TrackerMapping &mapping);
 
 } // namespace daybook

@@ -105,8 +105,8 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
 
 QJsonArray omissionsJson(const TrackerStatistics &statistics)
 {
-    constexpr std::array kindNames{"values"_L1, "formula"_L1, "price"_L1,     "currency"_L1,
-                                   "income"_L1, "target"_L1,  "incomplete"_L1};
+    constexpr std::array kindNames{"values"_L1, "formula"_L1, "price"_L1,      "currency"_L1,
+                                   "income"_L1, "target"_L1,  "incomplete"_L1, "impossible"_L1};
     QJsonArray json;
     for (const Omission &omission : statistics.omissions)
         json.append(QJsonObject{{"kind"_L1, kindNames.at(size_t(omission.kind))},
@@ -146,6 +146,12 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
         json["forecast"_L1] = costJson(*statistics.forecast);
     QJsonArray items;
     QJsonArray suspects;
+    for (const IrregularReading &irregular : statistics.irregularReadings) {
+        if (irregular.verdict == MeterVerdict::Suspect)
+            suspects.append(irregular.reading.id.toString());
+    }
+    if (tracker.kind == TrackerKind::Meter || !suspects.isEmpty())
+        json["suspectReadings"_L1] = suspects;
     switch (tracker.kind) {
     case TrackerKind::Measurement:
         for (size_t part = 0; part < dayPartNames.size(); ++part)
@@ -163,13 +169,9 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
         json["labels"_L1] = items;
         break;
     case TrackerKind::Meter:
-        for (const IrregularReading &irregular : statistics.irregularReadings) {
+        for (const IrregularReading &irregular : statistics.irregularReadings)
             items.append(irregular.reading.id.toString());
-            if (irregular.verdict == MeterVerdict::Suspect)
-                suspects.append(items.last());
-        }
         json["fallingReadings"_L1] = items;
-        json["suspectReadings"_L1] = suspects;
         break;
     }
     return json;
@@ -325,6 +327,42 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
     return ExitCode::Success;
 }
 
+QString irregularReadingWarning(const Tracker &tracker, const IrregularReading &irregular)
+{
+    const Reading &reading = irregular.reading;
+    if (tracker.kind != TrackerKind::Meter) {
+        const TrackerField field = tracker.visibleFields().at(irregular.field);
+        const QString value =
+            formatValue(field, fromSteps(field, reading.values[irregular.field].value_or(0)), QLocale::c());
+        return u"Entry of %1: %2 is impossible, and is left out. Correct it, or run 'daybook-cli edit %3 --confirm' to count it."_s
+            .arg(reading.recordedAt.toString(), withUnit(value, field.unit, QLocale::c()),
+                 shortId(reading.id));
+    }
+    QString problem = u"is lower than the previous one, so the consumption between them is unknown"_s;
+    if (irregular.verdict == MeterVerdict::Suspect)
+        problem = u"does not fit the others, and is left out"_s;
+    return u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
+        .arg(reading.recordedAt.toString(), shortId(reading.id), problem);
+}
+
+/// Works like warnAboutUnlikelyEntries(), but skips the entries \p skippedIds.
+Result<void> warnAboutOtherEntries(const CommandContext &context, const EntryStore &store,
+                                   const RecordId &trackerId, const DateRange &days,
+                                   const QSet<RecordId> &skippedIds)
+{
+    constexpr qsizetype maxWarnings = 10;
+    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId, days));
+    // Statistics have their own warning about such meter readings.
+    unlikely.removeIf([&skippedIds](const UnlikelyEntry &other) {
+        return other.value.isOutOfOrder() || skippedIds.contains(other.entry.id);
+    });
+    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
+        context.console.printWarning(toSingleLine(
+            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
+                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
+    return {};
+}
+
 Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -350,17 +388,15 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     QJsonObject json;
     QStringList texts;
     QStringList omissions;
+    QSet<RecordId> impossibleIds;
     bool isSmall = false;
     for (const QString &fieldKey : TrackerView::keysOf(tracker)) {
         const StatisticsRequest request{tracker.id, period, arguments.bucketUnit, fieldKey, arguments.label};
         TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
-        for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
-            QString problem = u"is lower than the previous one, so the consumption between them is unknown"_s;
-            if (verdict == MeterVerdict::Suspect)
-                problem = u"does not fit the others, and is left out"_s;
-            context.console.printWarning(
-                u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
-                    .arg(reading.recordedAt.toString(), shortId(reading.id), problem));
+        for (const IrregularReading &irregular : statistics.irregularReadings) {
+            context.console.printWarning(irregularReadingWarning(statistics.tracker, irregular));
+            if (statistics.tracker.kind != TrackerKind::Meter)
+                impossibleIds += irregular.reading.id;
         }
         if (arguments.label && statistics.overall.count == 0)
             omissions += u"No entry of this period has the label '%1'."_s.arg(toSingleLine(*arguments.label));
@@ -376,7 +412,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         texts += statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>());
     }
     if (isSmall) // Otherwise the search would cover only a part of the figures.
-        TRY(warnAboutUnlikelyEntries(context, *store, tracker.id, period.range));
+        TRY(warnAboutOtherEntries(context, *store, tracker.id, period.range, impossibleIds));
     omissions.removeDuplicates();
     for (const QString &omission : std::as_const(omissions))
         context.console.printWarning(omission);
@@ -389,15 +425,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
                                       const RecordId &trackerId, const DateRange &days)
 {
-    constexpr qsizetype maxWarnings = 10;
-    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId, days));
-    // Statistics have their own warning about such meter readings.
-    unlikely.removeIf([](const UnlikelyEntry &other) { return other.value.isOutOfOrder(); });
-    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
-        context.console.printWarning(toSingleLine(
-            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
-                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
-    return {};
+    return warnAboutOtherEntries(context, store, trackerId, days, {});
 }
 
 void addStatsCommand(Command parent)

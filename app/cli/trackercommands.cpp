@@ -705,6 +705,8 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     const auto merged = store->mergeTracker(mapping, arguments.answers, duplicates);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
     TRY(merged);
+    for (const QString &warning : removedFieldWarnings(mapping))
+        context.console.printWarning(warning);
     TRY(warnAboutUnlikelyEntries(context, *store, target.id));
     TRY_ASSIGN(const qint64 remaining, countEntries(*store, source));
     if (remaining > 0)
@@ -717,6 +719,8 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
         const QString targetTitle = to ? to->title() : u"a new field"_s;
         fields += toSingleLine(u"  %1 -> %2"_s.arg(from.title(), targetTitle)) + u'\n';
     }
+    if (const QStringList added = TrackerMerge::of(mapping).addedFormulas; !added.isEmpty())
+        fields += toSingleLine(u"Added calculated fields: %1"_s.arg(added.join(", "_L1))) + u'\n';
     if (!duplicates.isEmpty())
         fields += u"Removed duplicates: %1\n"_s.arg(duplicates.size());
     context.console.printResult({{u"moved"_s, count - remaining}, {u"duplicates"_s, duplicates.size()}},

@@ -27,7 +27,7 @@ public:
         EntryRole = Qt::UserRole, ///< daybook::Entry
         SyncStatusRole,           ///< daybook::SyncStatus
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
-        SuspectRole,              ///< true if the cell has a suspect meter reading
+        SuspectRole,              ///< true if the cell has a value that the figures leave out as suspect
         UnlikelyRole,             ///< true if the cell has an unlikely value that no user has confirmed
     };
 
@@ -41,6 +41,10 @@ public:
     void setCalendar(const Calendar &calendar);
     /// Marks the readings \p suspects, each of which is an entry with the key of a field.
     void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
+    bool isSuspect(const RecordId &id, const QString &fieldKey) const
+    {
+        return m_suspects.contains({id, fieldKey});
+    }
     /// Marks the values of \p entries, and adds their questions to the tool tips. An edit removes the mark.
     void setUnlikelyEntries(const QList<UnlikelyEntry> &entries);
     const EntryColumns &columns() const { return m_columns; }

@@ -26,20 +26,23 @@ Result<QList<Reading>> CalculatedReadings::readings(const QList<qint64> &keys)
 
 Reading CalculatedReadings::calculate(Reading reading) const
 {
-    QList<double> values;
+    QList<std::optional<double>> values;
     for (qsizetype i = 0; i < reading.values.size(); ++i) {
-        if (const auto &steps = reading.values[i]) {
-            reading.inputs += double(*steps);
-            values += double(*steps) / double(FieldScale::stepsPerUnit(m_inputs[i]));
-        }
+        const auto &steps = reading.values[i];
+        const auto stepsPerUnit = double(FieldScale::stepsPerUnit(m_inputs[i]));
+        values += steps ? std::optional(double(*steps) / stepsPerUnit) : std::nullopt;
     }
-    if (values.size() < m_inputs.size())
-        reading.inputs.clear();
+    // A value that is left out is not empty, so it must not count as 0.
+    const bool isKnown = !reading.hasOmittedValues() || !values.contains(std::nullopt);
     std::optional<qint64> millionths;
-    if (const auto result = m_calculator.evaluate(values, reading.recordedAt.date()))
-        millionths = std::llround(*result * 1e6);
+    if (const auto numbers = isKnown ? m_calculator.completed(values) : std::nullopt) {
+        for (const std::optional<qint64> &steps : std::as_const(reading.values))
+            reading.inputs += double(steps.value_or(0));
+        if (const auto result = m_calculator.evaluate(*numbers, reading.recordedAt.date()))
+            millionths = std::llround(*result * 1e6);
+    }
+    reading.isIncomplete = !millionths && reading.hasValues() && isKnown;
     reading.values = {millionths};
-    reading.isIncomplete = !millionths && !values.isEmpty() && reading.inconvertible.isEmpty();
     return reading;
 }
 

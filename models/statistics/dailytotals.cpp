@@ -32,8 +32,10 @@ Result<void> DailyTotals::scan(const DateRange &dates, Qt::SortOrder order, cons
         const auto [position, isNew] = open.try_emplace(day, reading);
         Reading &total = position->second;
         total.recordedAt = day;
-        if (!isNew)
+        if (!isNew) {
             total.inconvertible += reading.inconvertible;
+            total.impossible += reading.impossible;
+        }
         if (isAscending)
             total.key = reading.key;
         for (qsizetype field = 0; field < reading.values.size() && !isNew; ++field) {

@@ -828,11 +828,20 @@ SummaryText summaryOf(const QString &value, const QString &when, const QString &
     return {value, when, value + u" \u00b7 "_s + when, target};
 }
 
+QString withOmittedCount(const QString &when, const TrackerSummary &summary)
+{
+    if (summary.omittedCount == 0)
+        return when;
+    //: %1 is a period, such as "this month".
+    return FigureText::tr("%1, without %Ln value(s)", nullptr, pluralCount(summary.omittedCount)).arg(when);
+}
+
 SummaryText latestSummary(const Tracker &tracker, const TrackerSummary &summary, const Reading &latest,
                           const QLocale &locale)
 {
     SummaryText text =
-        summaryOf(readingText(tracker, latest, locale), ageText(summary.latestDay, summary.today, locale));
+        summaryOf(readingText(tracker, latest, locale),
+                  withOmittedCount(ageText(summary.latestDay, summary.today, locale), summary));
     for (qsizetype index = 0; const TrackerField &field : headlineFields(tracker)) {
         const std::optional<qint64> steps = latest.values.value(index++);
         if (!steps || !field.hasTarget() || !isAveraged(tracker.kind))
@@ -868,10 +877,7 @@ SummaryText totalSummary(const Tracker &tracker, const TrackerSummary &summary, 
                 FigureText::tr("%1 spent, %2 due")
                     .arg(spent, exactQuantity(field, summary.dueTotal * field.targetFactor(), locale));
     }
-    if (summary.omittedCount > 0)
-        //: %1 is a period, such as "this month".
-        text.when = FigureText::tr("%1, without %Ln value(s)", nullptr, pluralCount(summary.omittedCount))
-                        .arg(text.when);
+    text.when = withOmittedCount(text.when, summary);
     //: A total and its period, such as "186 kWh this month".
     text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
     if (summary.targetComparison < 0 && tracker.isExcused(summary.today))
@@ -999,6 +1005,12 @@ QString omissionText(const Tracker &tracker, const Omission &omission, const QLo
             FigureText::tr("The figures leave out %Ln value(s) of “%1” whose unit cannot be converted (%2).",
                            nullptr, count);
         break;
+    case Omission::Kind::Impossible:
+        return FigureText::tr(
+                   "The figures leave out %Ln impossible value(s) of “%1”. A value counts after you "
+                   "correct or confirm it.",
+                   nullptr, count)
+            .arg(name);
     case Omission::Kind::Price:
         text = FigureText::tr("The cost leaves out %Ln price(s) of “%1” whose unit cannot be converted (%2).",
                               nullptr, count);

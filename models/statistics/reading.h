@@ -18,6 +18,16 @@ struct InconvertibleValue
     bool operator==(const InconvertibleValue &) const = default;
 };
 
+/// An unconfirmed value that its quantity cannot have. See findImpossibleValues().
+struct ImpossibleValue
+{
+    QString fieldKey;
+    qint64 readingKey = 0; ///< the Reading::key of its entry
+    qint64 steps = 0;
+
+    bool operator==(const ImpossibleValue &) const = default;
+};
+
 /// An entry with its values in the order of Tracker::visibleFields().
 struct Reading
 {
@@ -43,10 +53,13 @@ struct Reading
     QString note = {};
     QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
     QList<InconvertibleValue> inconvertible = {}; ///< these values are empty in `values`
+    QList<ImpossibleValue> impossible = {};       ///< these values are empty in `values`
     /// True if a calculated value has no result, although the entry has some of its inputs.
     bool isIncomplete = false;
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
+    /// Returns true if the entry has a value that `values` lacks.
+    bool hasOmittedValues() const { return !inconvertible.isEmpty() || !impossible.isEmpty(); }
 
     bool operator==(const Reading &) const = default;
 };

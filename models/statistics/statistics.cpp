@@ -239,6 +239,11 @@ public:
     {
         for (const InconvertibleValue &value : reading.inconvertible)
             addOmission(m_omissions, {Omission::Kind::Values, value.fieldKey, value.unit});
+        for (const ImpossibleValue &value : reading.impossible) {
+            addOmission(m_omissions, {Omission::Kind::Impossible, value.fieldKey});
+            if (m_impossibleValues.size() < maxIrregularReadings)
+                m_impossibleValues += value;
+        }
         if (reading.isIncomplete && m_kind == TrackerKind::Amount)
             addOmission(m_omissions, {Omission::Kind::Incomplete, m_scales.front().field().key});
         if (isAveraged(m_kind))
@@ -246,6 +251,8 @@ public:
         if (const auto &value = reading.values.front(); value && m_hasLabels)
             m_labels[reading.label].add(*value);
     }
+
+    const QList<ImpossibleValue> &impossibleValues() const { return m_impossibleValues; }
 
     void writeTo(TrackerStatistics &statistics) const
     {
@@ -336,7 +343,25 @@ private:
     TargetCounts m_readingsInTarget;
     QHash<QString, Tally> m_labels;
     QList<Omission> m_omissions;
+    QList<ImpossibleValue> m_impossibleValues;
 };
+
+/// Lists those \p values as suspect that belong to a visible field, and not to an input of a formula.
+Result<void> addImpossibleValues(TrackerStatistics &statistics, ReadingSource &entries,
+                                 const QList<ImpossibleValue> &values)
+{
+    const QList<TrackerField> fields = statistics.tracker.visibleFields();
+    for (const ImpossibleValue &value : values) {
+        const qsizetype field =
+            std::ranges::find(fields, value.fieldKey, &TrackerField::key) - fields.begin();
+        if (field == fields.size())
+            continue;
+        TRY_ASSIGN(QList<Reading> found, entries.readings({value.readingKey}));
+        found.first().values[field] = value.steps;
+        statistics.irregularReadings.append({found.first(), field, MeterVerdict::Suspect});
+    }
+    return {};
+}
 
 void addPreviousPeriod(TrackerStatistics &statistics, const Series &series)
 {
@@ -457,7 +482,7 @@ Result<QList<EntryTime>> settlingEntries(ReadingSource &entries, const TrackerVi
     };
     QList<EntryTime> times;
     TRY(entries.scan(dates, Qt::DescendingOrder, [&](const Reading &reading) {
-        if (!needsValue || std::ranges::any_of(reading.values, counts) || !reading.inconvertible.isEmpty())
+        if (!needsValue || std::ranges::any_of(reading.values, counts) || reading.hasOmittedValues())
             times.prepend(reading.recordedAt);
         return times.size() < limit;
     }));
@@ -829,6 +854,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     TRY_ASSIGN(statistics.points, source.readings(downsampler.finish()));
     statistics.hasValueAfterNoonToday = totals.hasValueAfterNoon(today);
     breakdown.writeTo(statistics);
+    TRY(addImpossibleValues(statistics, entries, breakdown.impossibleValues()));
     labelSpending.writeTo(statistics, history.from);
 
     statistics.overall = bucketOf(*series, period, days);
@@ -887,6 +913,8 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
         if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal()))
             latestKey = reading.key;
         hasValues = hasValues || reading.values.front();
+        if (!hasValues && isAveraged(tracker.kind) && !reading.impossible.isEmpty())
+            ++summary.omittedCount;
         if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))
             summary.sparkline.prepend(fromSteps(leading, *value).toDouble());
         if (--remaining <= 0)

@@ -152,7 +152,7 @@ struct StatisticsRequest
     bool operator==(const StatisticsRequest &) const = default;
 };
 
-/// A meter reading that needs the user's attention.
+/// A meter reading or an impossible value that needs the user's attention.
 struct IrregularReading
 {
     Reading reading;
@@ -206,7 +206,7 @@ struct EntryNote
     bool operator==(const EntryNote &) const = default;
 };
 
-/// Data that the figures leave out, because its unit cannot be converted. See omissionText().
+/// Data that the figures leave out. See omissionText().
 struct Omission
 {
     enum class Kind {
@@ -217,6 +217,7 @@ struct Omission
         Income,   ///< `count` values of income are in the currency `unit`, which is not that of the spending
         Target,   ///< a limit or the goal is in `unit`
         Incomplete, ///< `count` entries of the period have no result for a formula that is summed
+        Impossible, ///< `count` values of the period are an ImpossibleValue
     };
 
     Kind kind = Kind::Values;
@@ -253,6 +254,8 @@ struct TrackerStatistics
     /// Only for a daily total: today's total includes a value from noon or later, such as a nap.
     bool hasValueAfterNoonToday = false;
     QList<Omission> omissions = {};
+    /// Up to 1,000 that affect this period, oldest first. An impossible value is MeterVerdict::Suspect.
+    QList<IrregularReading> irregularReadings = {};
     /// Set by StatisticsLoader, and independent of the period; see ReadingQuery::unlikelyEntries().
     QList<UnlikelyEntry> unlikelyEntries = {};
     // Set by ReadingQuery:
@@ -294,8 +297,7 @@ struct TrackerStatistics
     std::optional<Streak> streak = {}; ///< independent of `period`
 
     // Meters only:
-    QList<IrregularReading> irregularReadings = {}; ///< up to 1,000 that affect this period, oldest first
-    std::optional<Cost> forecast = {};              ///< for the current year, if the period overlaps it
+    std::optional<Cost> forecast = {}; ///< for the current year, if the period overlaps it
     std::optional<Bucket> latestMonth =
         {}; ///< see MeterSeries::latestMonth(); only for a rolling or unbounded period that contains today
 
@@ -318,12 +320,13 @@ struct TrackerSummary
     /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
     QList<double> sparkline = {};
     std::optional<GoalProgress> goal = {};
+    /// The values that `total` leaves out because of their unit, or the impossible values after `latest`.
+    qint64 omittedCount = 0;
 
     // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
     // field.
     Period period = {}; ///< the running target period; a week or a month without a target is rolling
     std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
-    qint64 omittedCount = 0;             ///< the values that `total` leaves out because of their unit
     std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
     int targetComparison = 0;            ///< compareWithTarget() for `total`
     Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget

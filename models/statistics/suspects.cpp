@@ -1,6 +1,12 @@
 #include "models/statistics/suspects.h"
 
+#include "models/statistics/fieldscale.h"
+
+#include <QRegularExpression>
+
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -118,7 +124,95 @@ private:
     std::vector<size_t> m_valid;       ///< the indexes of the valid readings since the last restart
 };
 
+/// Returns true if the template or the names say that \p field is the weight of something, rather than a load
+/// or a change of weight.
+bool isNamedWeight(const Tracker &tracker, const TrackerField &field)
+{
+    static const QRegularExpression weight(uR"((weight|gewicht|poids|\bpeso|체중|몸무게)(~\w+)?$)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    if (field.key.contains(weight) || field.name.contains(weight))
+        return true;
+    return field.key == tracker.fields.first().key &&
+           (tracker.declaredSubject == Subject::Weight || tracker.name.contains(weight));
+}
+
+/// Returns true if most of the first three \p values are typical of a person, or one of two.
+bool startsLikePerson(const PhysicalLimits &limits, std::span<const RecordedValue> values)
+{
+    const auto first = values.first(std::min<size_t>(values.size(), 3));
+    const auto typicalCount = std::ranges::count_if(first, [&limits](const RecordedValue &value) {
+        return limits.typicalOfPerson.contains(value.steps);
+    });
+    return typicalCount * 2 >= std::ssize(first);
+}
+
 } // namespace
+
+PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &field)
+{
+    PhysicalLimits limits;
+    if (!isAveraged(tracker.aggregationOf(field)))
+        return limits;
+    const FieldScale scale(field);
+    const auto steps = [&scale](double number, const QString &unit) {
+        const Decimal decimal = *Decimal::fromThousandths(qRound64(number * 1000));
+        return scale.steps(Quantity{decimal, unit}).value_or(0);
+    };
+    const auto positiveUpTo = [&steps](double maximum, const QString &unit) {
+        return Range{1, steps(maximum, unit)};
+    };
+    // Each maximum lies above the highest value that a person is known to have survived.
+    if (const QString unit = u"kg"_s; field.accepts(unit) && isNamedWeight(tracker, field)) {
+        limits.typicalOfPerson = positiveUpTo(300, unit);
+        limits.possibleForPerson = positiveUpTo(650, unit);
+    }
+    if (const QString unit = u"°C"_s; field.accepts(unit)) {
+        limits.possible.minimum = steps(-273.15, unit);
+        limits.typicalOfPerson = {steps(34, unit), steps(43, unit)};
+        limits.possibleForPerson.maximum = steps(90, unit); // A boiler or a sauna can also start at 40 °C.
+    }
+    if (const QString unit = u"mmHg"_s; field.accepts(unit)) {
+        limits.typicalOfPerson = {steps(40, unit), steps(300, unit)};
+        limits.possibleForPerson = positiveUpTo(500, unit);
+        if (field.key == u"systolic" || field.key == u"diastolic")
+            limits.possible = limits.possibleForPerson;
+    }
+    if (field.accepts(u"bpm"_s) || (field.key == u"pulse" && field.displayUnit().isEmpty()))
+        limits.possible = positiveUpTo(600, field.displayUnit());
+    if (field.accepts(u"mg/dL"_s) && field.accepts(u"mmol/L"_s))
+        limits.possible = positiveUpTo(3000, u"mg/dL"_s);
+    if (field.isDuration() && tracker.declaredSubject == Subject::Sleep)
+        limits.possible = {0, steps(48, u"h"_s)};
+    return limits;
+}
+
+QSet<qint64> findImpossibleValues(const PhysicalLimits &limits, std::span<const RecordedValue> values)
+{
+    constexpr int maxPauseDays = 180; // A calf can outgrow a person in a longer time.
+    constexpr int comparedCount = 10;
+    QSet<qint64> impossible;
+    int missingTypicalCount = 0; // The field describes a person while this is 0.
+    for (size_t index = 0; index < values.size(); ++index) {
+        const RecordedValue &value = values[index];
+        // One value after a pause is no evidence against the earlier ones.
+        const bool isStart = index == 0 || (index + 1 < values.size() &&
+                                            values[index - 1].date.daysTo(value.date) > maxPauseDays);
+        if (isStart) {
+            const bool isPerson = limits.typicalOfPerson.contains(value.steps) ||
+                                  startsLikePerson(limits, values.subspan(index));
+            missingTypicalCount = isPerson ? 0 : comparedCount;
+        }
+        const bool isPossible =
+            missingTypicalCount == 0 ? limits.allows(value.steps) : limits.possible.contains(value.steps);
+        if (!isPossible && !value.isConfirmed)
+            impossible += value.readingKey;
+        else if (limits.typicalOfPerson.contains(value.steps))
+            missingTypicalCount = std::max(missingTypicalCount - 1, 0);
+        else
+            missingTypicalCount = comparedCount;
+    }
+    return impossible;
+}
 
 std::vector<MeterVerdict> judgeMeterReadings(std::span<const qint64> readings)
 {

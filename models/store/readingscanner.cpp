@@ -23,6 +23,15 @@ QString cursorText(const RecordCursor &row, int index)
     return text ? *text : QString();
 }
 
+bool isWithinLimits(const Reading &reading, const std::vector<PhysicalLimits> &limits)
+{
+    for (size_t field = 0; field < limits.size(); ++field) {
+        if (const auto &value = reading.values[qsizetype(field)]; value && !limits[field].allows(*value))
+            return false;
+    }
+    return true;
+}
+
 } // namespace
 
 ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
@@ -34,6 +43,8 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tr
       m_progress(std::move(progress)),
       m_label(label ? std::optional(foldCase(*label)) : std::nullopt)
 {
+    for (const FieldScale &scale : m_scales)
+        m_limits.push_back(PhysicalLimits::of(tracker, scale.field()));
 }
 
 Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit)
@@ -56,6 +67,8 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
             return {};
         if (!readRow(row, reading))
             return valueTooLargeError();
+        if (!isWithinLimits(reading, m_limits))
+            TRY(removeImpossibleValues(reading));
         if (hasLabel)
             reading.label = cursorText(row, labelField);
         if ((!m_label || foldCase(reading.label) == *m_label) && !visit(reading))
@@ -75,6 +88,7 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
         Reading &reading = found.emplaceBack(emptyReading());
         if (!readRow(row, reading))
             return valueTooLargeError();
+        TRY(removeImpossibleValues(reading));
         reading.id = row.id();
         reading.label = cursorText(row, labelField);
         reading.note = cursorText(row, labelField + 1);
@@ -105,6 +119,7 @@ bool ReadingScanner::readRow(const RecordCursor &row, Reading &reading)
     reading.key = row.key();
     reading.recordedAt = decodeClock(row.derivedValue(ClockField));
     reading.inconvertible.clear();
+    reading.impossible.clear();
     return readValues(row.value(ValuesField), reading.values, reading) &&
            (m_tracker.kind != TrackerKind::Meter ||
             readValues(row.value(ReplacedReadingsField), reading.replacedValues, reading));
@@ -129,6 +144,43 @@ bool ReadingScanner::readValues(const FieldValue &stored, Reading::Values &value
         values[*member.field] = steps;
     }
     return true;
+}
+
+Result<void> ReadingScanner::removeImpossibleValues(Reading &reading)
+{
+    for (qsizetype field = 0; field < reading.values.size(); ++field) {
+        std::optional<qint64> &value = reading.values[field];
+        if (!value || m_limits[size_t(field)].allows(*value))
+            continue;
+        if (!m_impossibleKeys.contains(field)) {
+            TRY_ASSIGN(m_impossibleKeys[field], readImpossibleKeys(field));
+        }
+        if (!m_impossibleKeys[field].contains(reading.key))
+            continue;
+        reading.impossible.append({m_scales[size_t(field)].field().key, reading.key, *value});
+        value.reset();
+    }
+    return {};
+}
+
+/// Judges all values of \p field, so that a verdict depends on neither the period nor the label.
+Result<QSet<qint64>> ReadingScanner::readImpossibleKeys(qsizetype field)
+{
+    const int confirmedField = int(valueFields().size());
+    const EntryFilter filter{.trackerId = m_tracker.id};
+    TRY_ASSIGN(auto row, m_reader.cursor(filter.toQuery({.direction = Qt::AscendingOrder}),
+                                         valueFields() << u"confirmed"_s));
+    Reading reading = emptyReading();
+    for (std::vector<RecordedValue> values;;) {
+        TRY(m_progress.check());
+        TRY_ASSIGN(const bool hasRow, row.next());
+        if (!hasRow)
+            return findImpossibleValues(m_limits[size_t(field)], values);
+        const bool fits = readRow(row, reading);
+        const auto *isConfirmed = std::get_if<bool>(&row.value(confirmedField));
+        if (const auto &value = reading.values[field]; value && fits)
+            values.push_back({reading.key, reading.recordedAt.date(), *value, isConfirmed && *isConfirmed});
+    }
 }
 
 const ReadingScanner::Member &ReadingScanner::memberFor(const ValueIterator &value)

@@ -2,6 +2,7 @@
 
 #include "models/statistics/fieldscale.h"
 #include "models/statistics/reading.h"
+#include "models/statistics/suspects.h"
 
 #include <DaybookSync/Progress>
 #include <DaybookSync/Result>
@@ -14,6 +15,8 @@ class ValueIterator;
 
 /// The ReadingSource for the entries of one tracker in the database. Use it only in the thread of its
 /// reader.
+///
+/// It moves the values that findImpossibleValues() finds to Reading::impossible.
 class ReadingScanner final : public ReadingSource
 {
 public:
@@ -39,12 +42,17 @@ private:
     Reading emptyReading() const;
     bool readRow(const RecordCursor &row, Reading &reading);
     bool readValues(const FieldValue &stored, Reading::Values &values, Reading &reading);
+    Result<void> removeImpossibleValues(Reading &reading);
+    Result<QSet<qint64>> readImpossibleKeys(qsizetype field);
     const Member &memberFor(const ValueIterator &value);
 
     const RecordReader &m_reader;
     TrackerView m_tracker;
     bool m_hasLabelFigures;
-    std::vector<FieldScale> m_scales; ///< by visible field
+    std::vector<FieldScale> m_scales;     ///< by visible field
+    std::vector<PhysicalLimits> m_limits; ///< by visible field
+    QHash<qsizetype, QSet<qint64>>
+        m_impossibleKeys; ///< by visible field; read when a value exceeds its limits
     Progress m_progress;
     std::optional<QString> m_label; ///< folded
     std::vector<Member> m_members;  ///< grows while rows are read

@@ -84,6 +84,99 @@ bool isOdometer(const Tracker &tracker, const TrackerField &field)
            tracker.field(carfield::fuel);
 }
 
+/// What an entry contributes to a part of a formula.
+enum class Content {
+    Constant, ///< the part uses no input
+    Empty,    ///< it uses only amounts that the entry lacks, so a sum can take them as 0
+    Value,
+    Unknown, ///< it needs an input that the entry lacks
+};
+
+Content sumOf(Content a, Content b) { return std::max(a, b); }
+
+/// Also applies to quotients, powers and the arguments of a function.
+Content productOf(Content a, Content b)
+{
+    const bool lacksFactor = std::min(a, b) == Content::Empty && std::max(a, b) == Content::Value;
+    return lacksFactor ? Content::Unknown : std::max(a, b);
+}
+
+/// Returns the content of the valid \p formula. \p fields has that of each field to which it refers.
+Content contentOf(const QString &formula, const QHash<QString, Content> &fields)
+{
+    struct Level
+    {
+        Content sum = Content::Constant;
+        Content term = Content::Constant;
+    };
+    QList<Level> levels(1);
+    bool followsOperand = false; // Otherwise a plus or a minus is a sign.
+    for (qsizetype i = 0; i < formula.size(); ++i) {
+        const QChar symbol = formula[i];
+        if (symbol == u'{') {
+            const QString key = formula.sliced(i + 1).section(u'@', 0, 0);
+            levels.last().term = productOf(levels.last().term, fields.value(key));
+            i = std::max(i, formula.indexOf(u'}', i));
+        } else if (followsOperand && (symbol == u'+' || symbol == u'-')) {
+            levels.last() = {sumOf(levels.last().sum, levels.last().term)};
+        }
+        if ((symbol == u')' || symbol == u';') && levels.size() > 1) {
+            const Level inner = levels.takeLast();
+            levels.last().term = productOf(levels.last().term, sumOf(inner.sum, inner.term));
+        }
+        if (symbol == u'(' || symbol == u';')
+            levels.emplaceBack();
+        if (!symbol.isSpace())
+            followsOperand = symbol == u'{' || symbol == u')' || symbol.isDigit();
+    }
+    return sumOf(levels.last().sum, levels.last().term);
+}
+
+/// Decides Calculator::isRatio() at the first sample where an amount affects the result. At other samples, a
+/// formula such as `max(0; Hours - 8)` is flat, and would look like a ratio. \p amounts has indexes of
+/// inputs.
+bool dependsOnlyOnProportions(const Calculator &calculator, const QList<qsizetype> &amounts)
+{
+    constexpr int maxSamples = 100;
+    QList<double> sample(calculator.inputs().size());
+    for (int round = 0; round < maxSamples && !amounts.isEmpty(); ++round) {
+        // Irrational numbers avoid special cases. Later rounds spread them over eight orders of magnitude.
+        for (qsizetype i = 0; i < sample.size(); ++i) {
+            const double seed = std::sqrt(double(i) * 10 + 7);
+            sample[i] = seed * std::pow(10, std::fmod(seed * round * 8 + 3, 8) - 3);
+        }
+        const std::optional<double> result = calculator.evaluate(sample, {});
+        const auto keepsResult = [&](const QList<qsizetype> &scaledInputs, double factor) {
+            QList<double> scaled = sample;
+            for (const qsizetype index : scaledInputs)
+                scaled[index] *= factor;
+            const std::optional<double> other = calculator.evaluate(scaled, {});
+            return result && other && qFuzzyCompare(*result, *other);
+        };
+        const auto hasEffect = [&keepsResult](qsizetype index) { return !keepsResult({index}, 1.001); };
+        if (result && std::ranges::any_of(amounts, hasEffect))
+            return keepsResult(amounts, 2);
+    }
+    return false;
+}
+
+/// Removes a unit in brackets from the start of \p text, and returns it. Returns the display unit of \p field
+/// if there is none.
+Result<QString> takeUnit(QString &text, const TrackerField &field)
+{
+    static const QRegularExpression pattern(uR"(^ ?\[([^\]]*)\])"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch())
+        return field.displayUnit();
+    const QString unit = canonicalUnit(match.captured(1).trimmed());
+    if (!conversionBetween(field.displayUnit(), unit))
+        return Error{ErrorKind::InvalidValue,
+                     Calculator::tr("“%1” cannot be converted to “%2”. Use another unit, or omit it.")
+                         .arg(field.name, unit)};
+    text.remove(0, match.capturedLength());
+    return unit;
+}
+
 mu::string_type toParserText(const QString &text)
 {
     const QByteArray ascii = text.toLatin1();
@@ -111,6 +204,7 @@ struct Calculator::Private
     /// Computes one calculated field.
     struct Step
     {
+        CalculatedField field;
         double *result = nullptr; ///< in `values`
         std::deque<Variable> variables;
         mu::Parser parser;
@@ -123,7 +217,7 @@ struct Calculator::Private
     std::vector<std::unique_ptr<Step>> steps; ///< each follows the steps on which it depends
     QList<TrackerField> inputs;
     QString problem;
-    bool hasAmounts = false;
+    QList<qsizetype> amounts; ///< the indexes in `inputs` of the amounts and the odometer
     bool isRatio = false;
 
     void addStep(const CalculatedField &field, QStringList dependents);
@@ -134,6 +228,7 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
 {
     dependents += field.key;
     auto step = std::make_unique<Step>();
+    step->field = field;
     if (field.isConstant() && !field.constants.isEmpty()) {
         for (const ConstantValue &constant : field.constants) {
             const auto converted = inCurrentUnit(field, constant);
@@ -198,22 +293,14 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
     d->tracker = tracker;
     d->decimals = tracker.calculatedField(fieldKey)->decimals;
     d->addStep(*tracker.calculatedField(fieldKey), {});
-    // A ratio keeps its value if all amounts are doubled. The numbers only have to avoid special cases.
-    QList<double> sample;
-    QList<double> doubled;
     for (const TrackerField &field : tracker.fields) {
         if (!d->values.contains(field.key) || tracker.calculatedField(field.key))
             continue;
-        const bool isAmount =
-            tracker.aggregationOf(field) == TrackerKind::Amount || isOdometer(tracker, field);
+        if (tracker.aggregationOf(field) == TrackerKind::Amount || isOdometer(tracker, field))
+            d->amounts += d->inputs.size();
         d->inputs += field;
-        d->hasAmounts = d->hasAmounts || isAmount;
-        sample += std::sqrt(double(sample.size()) * 10 + 7);
-        doubled += isAmount ? sample.last() * 2 : sample.last();
     }
-    const auto result = evaluate(sample, {});
-    const auto doubledResult = evaluate(doubled, {});
-    d->isRatio = d->hasAmounts && result && doubledResult && qFuzzyCompare(*result, *doubledResult);
+    d->isRatio = dependsOnlyOnProportions(*this, d->amounts);
 }
 
 QString Calculator::problem() const { return d->problem; }
@@ -229,8 +316,32 @@ bool Calculator::isRatio() const { return d->isRatio; }
 
 TrackerKind Calculator::kind() const
 {
-    const bool isSummed = d->hasAmounts && !d->isRatio;
+    const bool isSummed = !d->amounts.isEmpty() && !d->isRatio;
     return isSummed ? TrackerKind::Amount : TrackerKind::Measurement;
+}
+
+std::optional<QList<double>> Calculator::completed(const QList<std::optional<double>> &values) const
+{
+    QList<double> numbers;
+    for (const std::optional<double> &value : values)
+        numbers += value.value_or(0);
+    if (!values.contains(std::nullopt))
+        return numbers;
+    QHash<QString, Content> contents;
+    for (qsizetype i = 0; i < values.size(); ++i) {
+        const TrackerField &input = d->inputs.at(i);
+        const bool isAmount = d->tracker.aggregationOf(input) == TrackerKind::Amount;
+        if (values[i])
+            contents.insert(input.key, Content::Value);
+        else
+            contents.insert(input.key, isAmount ? Content::Empty : Content::Unknown);
+    }
+    Content result = Content::Unknown;
+    for (const auto &step : d->steps) {
+        result = contentOf(step->field.formula, contents);
+        contents.insert(step->field.key, result);
+    }
+    return result == Content::Value ? std::optional(numbers) : std::nullopt;
 }
 
 std::optional<double> Calculator::evaluate(const QList<double> &values, QDate day) const
@@ -255,12 +366,15 @@ std::optional<Rational> Calculator::valueOf(const EntryFields &entry) const
 {
     if (usesOdometer())
         return {};
-    QList<double> values;
+    QList<std::optional<double>> values;
     for (const TrackerField &field : std::as_const(d->inputs)) {
-        if (const auto value = field.toDisplay(entry.value(field.key)))
-            values += value->toDouble();
+        const auto value = field.toDisplay(entry.value(field.key));
+        if (!value && entry.values.contains(field.key))
+            return {};
+        values += value ? std::optional(value->toDouble()) : std::nullopt;
     }
-    const auto result = evaluate(values, entry.recordedAt.date());
+    const auto numbers = completed(values);
+    const auto result = numbers ? evaluate(*numbers, entry.recordedAt.date()) : std::nullopt;
     if (!result)
         return {};
     // Millionths remove the binary error, which could round 1.005 down.
@@ -279,7 +393,6 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
     if (text.size() > maxFormulaLength)
         return Error{ErrorKind::InvalidValue,
                      tr("The formula is too long. Shorten it to %1 characters.").arg(maxFormulaLength)};
-    const QList<Reference> previous = referencesIn(tracker.calculatedField(fieldKey)->formula);
     QList<TrackerField> fields = namedFields(tracker);
     std::ranges::stable_sort(fields, std::greater(),
                              [](const TrackerField &field) { return field.name.size(); });
@@ -294,14 +407,10 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
         const QString word = token.captured().toLower();
         const auto number =
             token.hasCaptured(u"number"_s) ? Rational::fromUserText(word, locale) : std::nullopt;
-        qsizetype consumed = token.capturedLength();
+        rest.remove(0, field != fields.end() ? field->name.size() : token.capturedLength());
         if (field != fields.end()) {
-            const auto old = std::ranges::find(previous, field->key, &Reference::key);
-            const bool keepsUnit = old != previous.end() && !old->unit.isEmpty() &&
-                                   conversionBetween(field->displayUnit(), old->unit);
-            const QString unit = keepsUnit ? old->unit : field->displayUnit();
+            TRY_ASSIGN(const QString unit, takeUnit(rest, *field));
             formula += u'{' + field->key + u'@' + unit + u'}';
-            consumed = field->name.size();
         } else if (number) {
             formula += number->toString(6);
         } else if (symbols.contains(word) || synonyms.contains(word)) {
@@ -320,7 +429,6 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
                          tr("“%1” is not a field. Use numbers, + - * / ^ and these names: %2.")
                              .arg(token.captured(), names.join(u", "_s))};
         }
-        rest.remove(0, consumed);
     }
     return formula;
 }
@@ -367,15 +475,27 @@ QString Calculator::formulaText(const Tracker &tracker, const CalculatedField &f
         if (const auto number = inCurrentUnit(field, field.constants.last()))
             formula = number->toString(6);
     }
-    static const QRegularExpression partPattern(uR"(\{([^{}@]*)@[^{}]*\}|.)"_s);
+    static const QRegularExpression partPattern(uR"(\{([^{}@]*)@([^{}]*)\}|.)"_s);
     QString text;
     for (const QRegularExpressionMatch &part : partPattern.globalMatch(formula)) {
-        if (part.hasCaptured(1))
-            text += namedField(tracker, part.captured(1)).value_or(TrackerField{{}, u"?"_s}).name;
-        else
+        if (!part.hasCaptured(1)) {
             text += part.captured() == u"." ? locale.decimalPoint() : part.captured();
+            continue;
+        }
+        const TrackerField source = namedField(tracker, part.captured(1)).value_or(TrackerField{{}, u"?"_s});
+        text += source.name;
+        const auto conversion = conversionBetween(source.displayUnit(), part.captured(2));
+        if (conversion && !conversion->isIdentity())
+            text += u'[' + part.captured(2) + u']';
     }
     return text;
+}
+
+QString Calculator::plainFormulaText(const Tracker &tracker, CalculatedField field, const QLocale &locale)
+{
+    static const QRegularExpression unitPattern(uR"(@[^{}]*\})"_s);
+    field.formula.replace(unitPattern, u"@}"_s);
+    return formulaText(tracker, field, locale);
 }
 
 QString Calculator::unitsText(const Tracker &tracker, const QString &formula)

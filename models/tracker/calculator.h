@@ -31,23 +31,27 @@ public:
     /// to
     /// the next, and not to one entry; see FillUpReadings.
     bool usesOdometer() const;
-    /// Returns true if the result divides amounts, so that a period has the quotient of their sums.
+    /// Returns true if the result changes with one amount, but not if all amounts grow by the same factor. A
+    /// period then has the result for their sums.
     bool isRatio() const;
     /// Returns Amount if an input is an amount and the result is no ratio, and otherwise Measurement.
     TrackerKind kind() const;
 
+    /// Returns \p values, which are those of inputs(), with 0 for each empty amount that is added to or
+    /// subtracted from another value. Returns no value if any other input is empty.
+    std::optional<QList<double>> completed(const QList<std::optional<double>> &values) const;
     /// Returns the result for \p values, which are those of inputs() in their display units. Returns no value
     /// after a division by zero, or if the magnitude of the result is 10^12 or more. Uses the constants of \p
     /// day.
     std::optional<double> evaluate(const QList<double> &values, QDate day) const;
-    /// Returns the result for \p entry, rounded to CalculatedField::decimals. Returns no value if an input is
-    /// empty or cannot be converted.
+    /// Returns the result for \p entry, rounded to CalculatedField::decimals. Returns no value if an input
+    /// cannot be converted, or like completed().
     std::optional<Rational> valueOf(const EntryFields &entry) const;
 
     /// Gives the calculated field \p fieldKey of \p tracker the typed formula \p text.
     ///
-    /// The formula refers to each field by its key and a unit. That is the unit in the field's current
-    /// formula if it can be converted, and otherwise the display unit.
+    /// The formula refers to each field by its key and a unit. That is the display unit, unless the name is
+    /// followed by another one, as in `Height[m]`.
     ///
     /// A text without a field is a constant in CalculatedField::unit. It applies from \p from, or corrects
     /// the latest value if that is null. The first value of a constant applies to all days.
@@ -58,6 +62,8 @@ public:
                                    const QLocale &locale, QDate from = {});
     /// Returns the formula or the latest constant of \p field in the form that setFormula() accepts.
     static QString formulaText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale);
+    /// Works like formulaText(), but names no units; see unitsText().
+    static QString plainFormulaText(const Tracker &tracker, CalculatedField field, const QLocale &locale);
     /// Lists the units in which \p formula reads its fields, such as `Weight in kg, Height in m`.
     static QString unitsText(const Tracker &tracker, const QString &formula);
 

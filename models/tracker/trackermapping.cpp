@@ -113,7 +113,7 @@ Result<void> TrackerMapping::check() const
     qsizetype addedCount = 0;
     for (const TrackerField &from : source.fields) {
         const TrackerField *to = target.field(keys.value(from.key));
-        if (!from.isHidden && (!to || to->isHidden))
+        if (!from.isHidden && !to)
             ++addedCount;
         if (!to)
             continue;
@@ -175,15 +175,18 @@ TrackerMapping TrackerMapping::reversed() const
     return mapping;
 }
 
+bool TrackerMapping::hidesValuesOf(const TrackerField &from) const
+{
+    const TrackerField *to = target.field(keys.value(from.key));
+    return to && to->isHidden && !from.isHidden;
+}
+
 TrackerMapping TrackerMapping::completed(Random &random) const
 {
     TrackerMapping mapping = *this;
     for (const TrackerField &from : source.fields) {
-        const auto to = std::ranges::find(mapping.target.fields, keys.value(from.key), &TrackerField::key);
-        if (to != mapping.target.fields.end()) {
-            to->isHidden = to->isHidden && from.isHidden;
+        if (mapping.target.field(keys.value(from.key)))
             continue;
-        }
         TrackerField added = from;
         added.minimum = added.maximum = std::nullopt; // Only a merge copies settings.
         added.targetHistory.clear();

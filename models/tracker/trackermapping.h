@@ -40,8 +40,11 @@ public:
     /// Ignores `isAmbiguous`.
     Result<void> check() const;
     bool isPossible() const; ///< true if check() succeeds once the signs of spending are known
-    /// Returns this mapping with a visible field in the target for each visible field of the source, and with
-    /// a hidden field for the others.
+    /// Returns true if `keys` assigns the visible field \p from to a field that was removed from the target.
+    /// Its values are then kept, but not shown.
+    bool hidesValuesOf(const TrackerField &from) const;
+    /// Returns this mapping with a field in the target for each field of the source. A removed field of the
+    /// target stays removed.
     TrackerMapping completed(Random &random = systemRandom()) const;
 
     TrackerMapping reversed() const;

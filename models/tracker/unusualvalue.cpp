@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {
@@ -73,6 +75,8 @@ UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
         range.maximum = limit(350, "mmHg", range.maximum);
     else if (field.key == u"glucose") // Other numbers are probably in the other unit.
         range = {limit(20, "mg/dL", range.minimum), limit(1000, "mg/dL", range.maximum)};
+    else if (field.key == u"pulse")
+        range = {limit(25, "bpm", range.minimum), limit(220, "bpm", range.maximum)};
     else if (field.isDuration() && tracker.subject() == Subject::Sleep) // 11:15 may be typed for 23:15.
         range.maximum = limit(qint64(16) * 3600, "s", range.maximum);
     return range;
@@ -85,6 +89,12 @@ UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, c
     UsualRange range = plausibleRange(tracker, field);
     if (!range.contains(lowest.number) || !range.contains(highest.number)) // Such as the sleep of a baby.
         range = {};
+    // A fever changes a temperature by only a small factor.
+    if (const auto celsius = conversionBetween(u"°C"_s, field.displayUnit())) {
+        const UsualRange body{(*celsius)(Rational(35)).toDouble(), (*celsius)(Rational(41)).toDouble()};
+        if (body.contains(lowest.number) && body.contains(highest.number))
+            range.maximum = body.maximum;
+    }
     if (lowest.number <= 0) // Ratios mean nothing near zero, or on a rating scale.
         return range;
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
@@ -93,8 +103,8 @@ UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, c
     const double factor = isMass ? 1.6 : 5;
     range.maximum =
         std::min(range.maximum, std::max<double>(highest.number * factor - halfStep, maximumRating));
-    // A nap is much shorter than a night.
-    if (highest.number > maximumRating && tracker.aggregationOf(field) != TrackerKind::DailyTotal)
+    // A nap is much shorter than a night, and a dose can be left out.
+    if (highest.number > maximumRating && tracker.aggregationOf(field) == TrackerKind::Measurement)
         range.minimum = std::max(range.minimum, lowest.number / factor + halfStep);
     return range;
 }
@@ -131,6 +141,13 @@ double maxConsumedReading(const EntryTime &time, const QList<Sample> &earlier)
 bool isMeter(const Tracker &tracker, const TrackerField &field)
 {
     return tracker.aggregationOf(field) == TrackerKind::Meter;
+}
+
+/// Returns false for amounts, which vary too much to be judged, except for the doses of a drug.
+bool isJudged(const Tracker &tracker, const TrackerField &field)
+{
+    return tracker.aggregationOf(field) != TrackerKind::Amount ||
+           (tracker.declaredSubject == Subject::Medication && field.key == tracker.fields.first().key);
 }
 
 bool isReplacement(const Tracker &tracker, const TrackerField &field, const EntryFields &entry)
@@ -199,7 +216,7 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
 {
     using enum UnusualValue::Reason;
     const TrackerKind kind = tracker.aggregationOf(field);
-    if (kind == TrackerKind::Amount) // Amounts vary too much to be judged.
+    if (!isJudged(tracker, field))
         return {};
     // In a replacement, the old meter continues the series.
     const auto continuation = [&](const EntryFields &fields) {
@@ -381,7 +398,7 @@ UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const Q
                       const EntryTime &time)
 {
     const TrackerKind kind = tracker.aggregationOf(field);
-    if (kind == TrackerKind::Amount || isCatchAll(tracker))
+    if (!isJudged(tracker, field) || isCatchAll(tracker))
         return {};
     const QList<Sample> samples = comparedSamples(tracker, field, earlier, time);
     if (samples.isEmpty())

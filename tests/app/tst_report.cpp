@@ -107,6 +107,18 @@ private Q_SLOTS:
         QVERIFY(!pagesOf({{idOf("Pressure")}, m_march, {}, false}).join(u' ').contains(u"Headache"));
     }
 
+    void namesImpossibleValueAndLeavesItOut()
+    {
+        for (const char *command : {"tracker add Body --field Weight:kg", "add Body 72 --at 2026-03-02",
+                                    "add Body 72.4 --at 2026-03-03", "add Body 724 --at 2026-03-04"})
+            QCOMPARE(m_cli.runCli(QProcess::splitCommand(QString::fromUtf8(command))).exitCode, 0);
+        const Tracker body = store().trackers()->candidatesFor(u"Body"_s).constFirst();
+        const QString text = pagesOf({.trackerIds = {body.id}, .range = m_march}).join(u' ');
+        VERIFY_CONTAINS(text, "72.2 kg", "leave out 1 impossible", "724.0 (suspect)");
+        QVERIFY(!text.contains(u"289.5"));
+        QVERIFY(store().deleteTracker(body));
+    }
+
     void printsContentOfWindow()
     {
         for (const char *command :

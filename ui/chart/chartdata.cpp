@@ -232,7 +232,8 @@ QString ChartData::caption() const
             parts += isCumulative(field) ? tr("Line: spending so far") : barCaption();
     }
     if (!m_statistics.irregularReadings.isEmpty())
-        parts += tr("⚠ Suspect or falling reading");
+        parts += m_statistics.tracker.kind == TrackerKind::Meter ? tr("⚠ Suspect or falling reading")
+                                                                 : tr("⚠ Impossible value, left out");
     for (const qsizetype field : m_fields) {
         if (goal(field))
             parts += tr("Dashed: goal");

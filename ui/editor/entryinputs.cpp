@@ -351,7 +351,10 @@ void EntryInputs::moveEntry(const Tracker &target)
     const TrackerMapping complete = proposed.completed();
     const auto moved = complete.apply(m_sourceValues);
     const bool isMove = source.id != target.id;
-    const bool canMove = isMove && moved && !proposed.isAmbiguous && proposed.check();
+    const bool hidesValue = std::ranges::any_of(source.fields, [&](const TrackerField &field) {
+        return m_sourceValues.values.contains(field.key) && proposed.hidesValuesOf(field);
+    });
+    const bool canMove = isMove && moved && !proposed.isAmbiguous && !hidesValue && proposed.check();
     m_moveProblem.clear();
     if (isMove && !canMove)
         m_moveProblem = tr("The fields or units of “%1” differ. To choose where each value goes, "

@@ -52,6 +52,7 @@ void SelectionSummary::checkSelection()
         showSummary(false);
     m_readCount = 0;
     m_leftOutCount = 0;
+    m_suspectCount = 0;
     m_tracker.reset();
     m_batchTimer.stop();
     if (!ids.isEmpty())
@@ -91,7 +92,9 @@ bool SelectionSummary::addEntries(const QList<Entry> &entries)
             return false;
         for (qsizetype i = 0; i < fields.size(); ++i) {
             const auto value = entry.fields.value(fields[i].key);
-            if (const auto number = fields[i].toDisplay(value))
+            if (m_table.entryModel()->isSuspect(entry.id, fields[i].key))
+                ++m_suspectCount;
+            else if (const auto number = fields[i].toDisplay(value))
                 m_totals[i] = {m_totals[i].sum + *number, m_totals[i].count + 1};
             else if (value)
                 ++m_leftOutCount;
@@ -123,6 +126,8 @@ void SelectionSummary::showSummary(bool hasTotals)
     }
     if (hasTotals && m_leftOutCount > 0)
         parts += tr("%Ln value(s) in other units left out", nullptr, m_leftOutCount);
+    if (hasTotals && m_suspectCount > 0)
+        parts += tr("%Ln suspect value(s) left out", nullptr, m_suspectCount);
     setText(parts.join(summarySeparator));
     setToolTip(plainToolTip(parts.join(u'\n')));
 }

@@ -40,7 +40,8 @@ private:
     QList<RecordId> m_ids;
     qsizetype m_readCount = 0;
     bool m_showsTotals = false;
-    int m_leftOutCount = 0;    ///< values whose unit cannot be converted
+    int m_leftOutCount = 0; ///< values whose unit cannot be converted
+    int m_suspectCount = 0;
     bool m_isOutdated = false; ///< The entries may have changed while they were being read.
     std::optional<Tracker> m_tracker;
     QList<FieldTotal> m_totals; ///< By visible field.

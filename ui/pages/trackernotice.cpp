@@ -90,10 +90,12 @@ bool TrackerNotice::askAboutLateData()
 
 bool TrackerNotice::askAboutUnlikelyEntry()
 {
-    // An irregular reading has its own question, because keeping it would not make it count.
+    // An irregular meter reading has its own question, because keeping it would not make it count.
     QSet<RecordId> irregularIds;
-    for (const IrregularReading &irregular : std::as_const(m_statistics.irregularReadings))
-        irregularIds += irregular.reading.id;
+    for (const IrregularReading &irregular : std::as_const(m_statistics.irregularReadings)) {
+        if (m_statistics.tracker.kind == TrackerKind::Meter)
+            irregularIds += irregular.reading.id;
+    }
     QList<UnlikelyEntry> entries = m_statistics.unlikelyEntries;
     entries.removeIf([&](const UnlikelyEntry &other) { return irregularIds.contains(other.entry.id); });
     if (entries.isEmpty() || (m_selectedId && irregularIds.contains(*m_selectedId)))
@@ -150,11 +152,15 @@ bool TrackerNotice::askAboutReading()
     else
         text = tr("The reading %1 of %2 is below the previous one, so the consumption between them is "
                   "unknown. Was the meter replaced?");
+    Answers answers{{tr("Correct…"), answer(EntryAnswer::Correct)},
+                    {tr("Delete…"), answer(EntryAnswer::Delete)}};
+    if (m_statistics.tracker.kind == TrackerKind::Meter)
+        answers.append({tr("Meter Was Replaced…"), answer(EntryAnswer::ReplaceMeter)});
+    else
+        answers.append({tr("Keep"), [this, id = shown.reading.id] { Q_EMIT keepRequested({id}); }});
     return ask(
         text.arg(withUnit(value, field.unit, locale()), dateTimeText(shown.reading.recordedAt, locale())),
-        {{tr("Correct…"), answer(EntryAnswer::Correct)},
-         {tr("Delete…"), answer(EntryAnswer::Delete)},
-         {tr("Meter Was Replaced…"), answer(EntryAnswer::ReplaceMeter)}});
+        answers);
 }
 
 /// Suggests the older tracker as the target, so that two devices merge in the same direction.

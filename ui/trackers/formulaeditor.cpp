@@ -136,10 +136,20 @@ void FormulaEditor::updateRows()
     updateUnits();
 }
 
-void FormulaEditor::setEditedField(const TrackerField &field)
+void FormulaEditor::setEditedFields(const QList<TrackerField> &fields)
 {
-    if (TrackerField *stored = m_tracker.field(field.key))
-        *stored = field;
+    for (const TrackerField &field : fields) {
+        if (TrackerField *stored = m_tracker.field(field.key))
+            *stored = field;
+    }
+    // A formula that is not edited keeps its units, so its text must name them.
+    for (Row &row : m_rows) {
+        const QString text = Calculator::formulaText(m_tracker, row.field, locale());
+        if (row.field.isConstant() || row.formula->text() != row.initialText || text == row.initialText)
+            continue;
+        row.initialText = text;
+        row.formula->setText(text);
+    }
     updateUnits();
 }
 

@@ -25,8 +25,8 @@ public:
 
     /// Also shows the controls that add and remove fields, and set their decimals.
     void showAllOptions();
-    /// Updates the units that are shown below each formula after the user has edited \p field.
-    void setEditedField(const TrackerField &field);
+    /// Updates the units in and below each formula after the user has edited \p fields.
+    void setEditedFields(const QList<TrackerField> &fields);
 
     /// Replaces the calculated fields of \p tracker, which must have its edited stored fields. If the input
     /// is invalid, shows an error, focuses its control and returns false.
@@ -57,7 +57,7 @@ private:
     static CalculatedField typedField(const Row &row);
     static bool isConstantChanged(const Row &row);
 
-    Tracker m_tracker; ///< see setEditedField()
+    Tracker m_tracker; ///< see setEditedFields()
     QDate m_today;
     QList<Row> m_rows;
     QVBoxLayout *m_layout;

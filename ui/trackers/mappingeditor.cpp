@@ -86,6 +86,10 @@ void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)
         if (shown.keys.value(from.key) == to.key || (!to.isHidden && shown.isCompatible(from, to)))
             box->addItem(to.title(), to.key);
     }
+    const QString removedKey = shown.hidesValuesOf(from) ? shown.keys.value(from.key) : QString();
+    const int restoreIndex = box->count();
+    if (!removedKey.isEmpty())
+        box->addItem(tr("Restore “%1”").arg(shown.target.field(removedKey)->name), removedKey);
     box->addItem(tr("New field “%1”").arg(from.name), QString());
     box->setCurrentIndex(box->findData(shown.keys.value(from.key)));
     QString name = from.title();
@@ -100,13 +104,22 @@ void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)
     row->addWidget(effect, 1);
     m_form->addRow(createPlainLabel(name + u" →"_s), row);
     m_rows.append({mapping, from.key, effect});
-    connect(box, &QComboBox::currentIndexChanged, this, [this, box, mapping, key = from.key] {
-        if (const QString to = box->currentData().toString(); to.isEmpty())
-            m_mappings[mapping].keys.remove(key);
-        else
-            m_mappings[mapping].keys.insert(key, to);
-        updateEffects();
-    });
+    connect(box, &QComboBox::currentIndexChanged, this,
+            [this, box, mapping, removedKey, restoreIndex, key = from.key](int index) {
+                if (!removedKey.isEmpty())
+                    setTargetFieldHidden(removedKey, index != restoreIndex);
+                if (const QString to = box->currentData().toString(); to.isEmpty())
+                    m_mappings[mapping].keys.remove(key);
+                else
+                    m_mappings[mapping].keys.insert(key, to);
+                updateEffects();
+            });
+}
+
+void MappingEditor::setTargetFieldHidden(const QString &key, bool isHidden)
+{
+    for (TrackerMapping &mapping : m_mappings)
+        mapping.target.field(key)->isHidden = isHidden;
 }
 
 /// Asks for the sign of spending if \p tracker does not record it yet.
@@ -152,6 +165,8 @@ void MappingEditor::updateEffects()
         QString effect;
         if (to && !mapping.isCompatible(from, *to))
             effect = tr("The units or kinds differ.");
+        else if (mapping.hidesValuesOf(from))
+            effect = tr("Stays removed. The values are kept, but not shown.");
         else if (before != after)
             effect = tr("%1 becomes %2").arg(before, after);
         row.effect->setText(effect);

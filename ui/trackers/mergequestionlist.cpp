@@ -26,9 +26,18 @@ void MergeQuestionList::setMapping(const std::optional<TrackerMapping> &mapping)
     auto *contents = new QWidget;
     auto *column = new QVBoxLayout(contents);
     column->setContentsMargins({});
+    int lineCount = 0;
     if (mapping) {
-        for (const TrackerMerge merge = TrackerMerge::of(*mapping, {}, locale());
-             const MergeQuestion &question : merge.openQuestions) {
+        const TrackerMerge merge = TrackerMerge::of(*mapping, {}, locale());
+        if (!merge.addedFormulas.isEmpty()) {
+            QLabel *added = createWrappingLabel();
+            added->setText(tr("“%1” also gets these calculated fields: %2")
+                               .arg(mapping->target.title(), merge.addedFormulas.join(u", "_s)));
+            column->addWidget(added);
+            lineCount += 2;
+        }
+        for (const MergeQuestion &question : merge.openQuestions) {
+            lineCount += 5;
             QLabel *subject = createWrappingLabel();
             //: %1 is a setting, such as "Reminder".
             subject->setText(tr("%1: Which do you want to keep?").arg(question.subject));
@@ -38,8 +47,8 @@ void MergeQuestionList::setMapping(const std::optional<TrackerMapping> &mapping)
     }
     column->addStretch();
     setWidget(contents);
-    setMinimumHeight(std::min(static_cast<int>(m_firstButtons.size()) * 5, 14) * fontMetrics().height());
-    setHidden(m_firstButtons.isEmpty());
+    setMinimumHeight(std::min(lineCount, 14) * fontMetrics().height());
+    setHidden(lineCount == 0);
 }
 
 QWidget *MergeQuestionList::createChoices(const MergeQuestion &question, const TrackerMapping &mapping)

@@ -356,7 +356,7 @@ void TrackerEditDialog::updateRows()
         m_targetNote->setText(
             tr("The range is optional. A value outside it is marked. Set one limit or both."));
     const TrackerField leading = m_fields->leadingField();
-    m_formulas->setEditedField(leading);
+    m_formulas->setEditedFields(m_fields->shownFields());
     const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
                            m_tracker.visibleFields().size() == 1;
     m_goal->setUnit(unitSymbol(leading.unit, locale()));

@@ -271,6 +271,14 @@ TrackerField TrackerFieldsEditor::leadingField() const
     return std::ranges::find(m_rows, false, [](const Row &row) { return row.field.isHidden; })->shown;
 }
 
+QList<TrackerField> TrackerFieldsEditor::shownFields() const
+{
+    QList<TrackerField> fields;
+    for (const Row &row : m_rows)
+        fields += row.shown;
+    return fields;
+}
+
 bool TrackerFieldsEditor::hasMinimum() const
 {
     return std::ranges::any_of(

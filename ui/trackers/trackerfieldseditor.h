@@ -34,7 +34,8 @@ public:
     bool isTargetChanged() const;
     /// Returns the first visible field with its edited unit and format.
     TrackerField leadingField() const;
-    bool hasMinimum() const;     ///< true if a visible field has a lower limit
+    QList<TrackerField> shownFields() const; ///< all fields with their edited units and formats
+    bool hasMinimum() const;                 ///< true if a visible field has a lower limit
     bool hasOnlyBudgets() const; ///< true if there are limits, and each is the upper limit of a total
     /// Replaces the fields of \p tracker. If the input is invalid, shows an error, focuses its control and
     /// returns false.

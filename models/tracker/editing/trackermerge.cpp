@@ -283,6 +283,7 @@ void SettingMerger::mergeFormulas()
             const QString key = target.field(from.key) ? uniqueKey(from.key, random) : from.key;
             to = target.calculatedFields.insert(target.calculatedFields.cend(),
                                                 {key, from.name, from.unit, from.decimals});
+            m_result.addedFormulas += from.name;
         }
         if (to != target.calculatedFields.end())
             keys.insert(from.key, to->key);

@@ -27,6 +27,7 @@ struct TrackerMerge
     Tracker target; ///< with the fields, settings and rules of both; it prevails where an answer is missing
     QList<MergeQuestion> openQuestions = {};
     QMap<RecordId, RecordId> droppedRules = {}; ///< by the id of the similar rule that the user has kept
+    QStringList addedFormulas = {};             ///< the names of the calculated fields that the target gains
 
     /// Merges the source of \p mapping into its target. Without \p answers, the result lists all questions.
     static TrackerMerge of(const TrackerMapping &mapping, const MergeAnswers &answers = {},

@@ -297,6 +297,41 @@ private Q_SLOTS:
         QCOMPARE(f.summary().count(u"80.0 lb"), count);
     }
 
+    void mergeKeepsRemovedFieldHidden()
+    {
+        Fixture f;
+        Tracker body = definition(u"weight"_s, u"Old"_s);
+        body.addField({.key = {}, .name = u"Waist"_s, .unit = u"cm"_s});
+        f.create(body);
+        body.name = u"New"_s;
+        body.fields.last().isHidden = true;
+        f.create(body);
+        const RecordId id = f.addValues(u"Old"_s, u"80/90"_s);
+        const QString before = f.summary();
+        const auto waist = [&] { return unwrap(f.store->entry(id)).fields.value(u"waist"_s); };
+
+        TrackerMapping mapping = f.mapping(u"Old"_s, u"New"_s);
+        QVERIFY(mapping.hidesValuesOf(mapping.source.fields.last()));
+        unwrap(f.store->mergeTracker(mapping));
+        QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
+        QCOMPARE(waist(), quantity("90", "cm"));
+        unwrap(f.store->undo());
+        QCOMPARE(f.summary(), before);
+
+        unwrap(f.store->moveEntries({id}, {f.mapping(u"Old"_s, u"New"_s)}));
+        QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
+        QCOMPARE(waist(), quantity("90", "cm"));
+        unwrap(f.store->undo());
+
+        mapping = f.mapping(u"Old"_s, u"New"_s);
+        mapping.target.fields.last().isHidden = false; // The user restores the field.
+        unwrap(f.store->mergeTracker(mapping));
+        QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 2);
+        unwrap(f.store->undo());
+        QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
+        QCOMPARE(f.summary(), before);
+    }
+
     void undoOfAddedFieldKeepsItsDefinition()
     {
         Fixture f;

@@ -115,6 +115,18 @@ private Q_SLOTS:
         }
     }
 
+    void impossibleValueCanBeKept()
+    {
+        TrackerStatistics statistics{TrackerView(weight(u"kg"_s, 1))};
+        statistics.irregularReadings.append(
+            {{.id = idOf("724"), .recordedAt = QDate(2026, 1, 13), .values = {724'000'000}}});
+        Fixture f({statistics.tracker});
+        f.notice.setStatistics(statistics);
+        QVERIFY(f.notice.text().contains(u"724 kg"));
+        f.answer("Keep");
+        QCOMPARE(f.ids, QList{idOf("724")});
+    }
+
     void answersApplyToSelectedUnlikelyEntries()
     {
         TrackerStatistics statistics{TrackerView(weight(u"kg"_s, 1))};

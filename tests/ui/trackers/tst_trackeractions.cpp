@@ -521,6 +521,43 @@ private Q_SLOTS:
         QVERIFY(!f.control<QPushButton>("acceptButton")->isEnabled());
     }
 
+    void mergeRestoresRemovedFieldOnlyOnRequest()
+    {
+        Fixture f("Weight");
+        Tracker weight = f.trackers.value(f.currentId);
+        weight.fields.append({u"waist"_s, u"Waist"_s, u"cm"_s});
+        f.store(weight);
+        Tracker scale = simple("Scale");
+        scale.fields = weight.fields;
+        scale.fields.last().isHidden = true;
+        f.store(scale);
+        QList<qsizetype> fieldCounts;
+        connect(f.actions, &TrackerActions::mergeRequested, this, [&](const TrackerMapping &mapping) {
+            fieldCounts += mapping.completed().target.visibleFields().size();
+        });
+        for (const bool restores : {false, true}) {
+            f.actions->mergeInto(weight.id, scale.id);
+            if (restores)
+                QTest::keyClick(f.control<QComboBox>("targetFieldComboBox", 1), Qt::Key_Down);
+            QCOMPARE(f.control<QLabel>("effectLabel", 1)->text().isEmpty(), restores);
+            f.click("acceptButton");
+            f.actions->requestSucceeded();
+        }
+        QCOMPARE(fieldCounts, (QList<qsizetype>{1, 2}));
+    }
+
+    void formulaNamesUnitThatItsFieldNoLongerShows()
+    {
+        Fixture f("Trips");
+        Tracker trips = simple("Trips", TrackerKind::Amount);
+        trips.fields.append({u"distance"_s, u"Distance"_s, u"km"_s});
+        trips.calculatedFields = {{u"refund"_s, u"Refund"_s, {}, 2, u"{distance@km}*2"_s}};
+        f.store(trips);
+        f.actions->edit();
+        f.type("unitEdit", u"mi"_s, 1);
+        QCOMPARE(f.control<QLineEdit>("formulaEdit")->text(), u"Distance[km]*2"_s);
+    }
+
     void archiveTogglesAndReportsFailure()
     {
         Fixture f;
