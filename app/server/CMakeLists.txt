@@ -38,6 +38,7 @@ add_library(daybook_server_core STATIC
   maintenance/databasecopy.cpp maintenance/databasecopy.h
   maintenance/distribution.cpp maintenance/distribution.h
   maintenance/integritycheck.cpp maintenance/integritycheck.h
+  maintenance/managedcopies.cpp maintenance/managedcopies.h
   maintenance/retentionjob.cpp maintenance/retentionjob.h
   maintenance/sqlitefiles.cpp maintenance/sqlitefiles.h
   records/changecursor.cpp records/changecursor.h
@@ -94,6 +95,7 @@ endif()
 # link it.
 add_library(daybook_server_options STATIC
   backup.cpp backup.h
+  carryover.cpp carryover.h
   dailysnapshots.cpp dailysnapshots.h
   serveroptions.cpp serveroptions.h
   ../platform/compacthelpformatter.h

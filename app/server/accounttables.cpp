@@ -125,4 +125,29 @@ QStringList revocationLines(const RevocationReport &report)
     return lines;
 }
 
+QStringList restoreLines(const RestoreReport &report)
+{
+    QStringList lines;
+    if (!report.replacedPath.isEmpty())
+        lines += u"The replaced database is now %1."_s.arg(report.replacedPath);
+    lines += report.laterChanges.value_or(QStringList(
+        u"The previous database is gone or unreadable. Sensor readings that no device has downloaded may be "
+        "lost, and old passwords may be valid again. Repeat any later password changes, and check "
+        "\"account list\" for accounts that should be disabled or removed."_s));
+    if (report.erasedAccountCount > 0)
+        lines += u"Accounts that were deleted after the backup, and stay deleted: %1"_s.arg(
+            report.erasedAccountCount);
+    lines +=
+        u"All devices and phones were signed out, and keep their unsent changes. All read-only tokens and "
+        "unused links were revoked."_s;
+    if (!report.access.addOnlyTokens.isEmpty())
+        lines << u"These add-only tokens are still valid. To revoke one, use \"session revoke ID\"."_s
+              << credentialTable(report.access.addOnlyTokens);
+    if (!report.access.webhooks.isEmpty())
+        lines << u"The webhooks are paused, and keep their events. Use \"webhook resume NUMBER\" or "
+                 "\"webhook remove NUMBER\" for each."_s
+              << report.access.webhooks;
+    return lines;
+}
+
 } // namespace daybook::server

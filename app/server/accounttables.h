@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/server/auth/accountservice.h"
+#include "app/server/backup.h"
 
 #include <QStringList>
 
@@ -12,5 +13,7 @@ QStringList accountTable(const QList<AccountSummary> &accounts);
 QStringList credentialTable(const QList<StoredCredential> &credentials);
 /// Returns one line for each credential in \p report.
 QStringList revocationLines(const RevocationReport &report);
+/// Returns the lines that `restore` and `restored` print after their first line.
+QStringList restoreLines(const RestoreReport &report);
 
 } // namespace daybook::server

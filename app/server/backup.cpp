@@ -1,12 +1,12 @@
 #include "app/server/backup.h"
 
-#include "app/server/auth/accountservice.h"
+#include "app/server/carryover.h"
 #include "app/server/maintenance/integritycheck.h"
+#include "app/server/maintenance/managedcopies.h"
 #include "app/server/maintenance/sqlitefiles.h"
+#include "app/server/storage/erasure.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
-#include "app/server/trackers/readingrequest.h"
-#include "models/entry/entry.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -24,6 +24,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
+constexpr QLatin1StringView stagedDatabaseName("server.sqlite");
 
 Error backupError(const QString &detail) { return {ErrorKind::StoreUnavailable, detail}; }
 
@@ -35,19 +36,6 @@ Error systemError(const char *action, const QString &path)
 }
 
 Error canceledError() { return backupError(u"Interrupted. Nothing was changed."_s); }
-
-/// Returns the absolute form of \p path without symbolic links. The file does not have to exist.
-QString resolvedPath(const QString &path)
-{
-    const QFileInfo file(path);
-    if (file.exists())
-        return file.canonicalFilePath();
-    const QFileInfo target(file.isSymLink() ? file.symLinkTarget() : file.absoluteFilePath());
-    const QDir folder = target.dir();
-    if (!folder.exists())
-        return QDir::cleanPath(target.filePath());
-    return QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()));
-}
 
 /// Returns the first file of the database \p path that exists, or an empty string.
 QString firstExistingFile(const QString &path)
@@ -130,19 +118,76 @@ Result<void> copyDatabase(const QString &path, const QString &copyPath)
     return {};
 }
 
-/// Upgrades the database in \p options, begins a new epoch and revokes all sessions. Returns the messages of
-/// checkIntegrity().
-Result<QStringList> prepareForServing(const ServiceOptions &options, const Clock &clock)
+/// Erases the accounts \p removed from the restored database \p path. Returns how many of them it had.
+Result<qsizetype> eraseRestoredAccounts(const QString &path, const QSet<qint64> &removed)
 {
-    TRY(checkStructure(options.databaseLocation));
-    TRY_ASSIGN(auto service, Service::open(options, clock));
-    TRY_ASSIGN(const QStringList violations, service->checkIntegrity());
-    TRY(service->beginEpoch());
-    TRY(service->accounts().revokeRestoredCredentials());
+    if (removed.isEmpty())
+        return qsizetype(0);
+    TRY_ASSIGN(const AccountInventory inventory, readAccountInventory(path));
+    if (!eraseAccounts(path, removed))
+        return backupError(
+            u"Cannot erase the accounts that were deleted after the backup. Check the free disk "
+            "space, and run the command again."_s);
+    return (inventory.present() & removed).size();
+}
+
+/// Applies the deletions and changes that must outlast a restore to \p restoredPath, a copy of the backup.
+/// \p replacedPath is a copy of the database in \p options, and may be missing or damaged.
+Result<RestoreReport> keepLaterChanges(const ServiceOptions &options, const QString &replacedPath,
+                                       const QString &restoredPath)
+{
+    QSet<qint64> removed =
+        ManagedCopies(options.databaseLocation, options.snapshotFolder).accountsRemovedFromSnapshots();
+    const auto replaced = readAccountInventory(replacedPath);
+    if (replaced)
+        removed = (removed - replaced->present()) + replaced->removed;
+    RestoreReport report;
+    TRY_ASSIGN(report.erasedAccountCount, eraseRestoredAccounts(restoredPath, removed));
+    // A server that has lost its database starts with an empty one.
+    if (!replaced || (replaced->lastChanges.isEmpty() && replaced->removed.isEmpty()))
+        return report;
+    const auto changes = openAndMigrate(replacedPath)
+                             ? carryOverChanges(replacedPath, restoredPath, options.schema)
+                             : backupError(u"Cannot upgrade the current database."_s);
+    if (changes)
+        report.laterChanges = *changes;
+    else if (checkStructure(replacedPath))
+        return backupError(changes.error().detail + " Check the free disk space."_L1);
+    return report;
+}
+
+/// Makes a copy of the backup \p source in \p staging, and prepares it to replace the database in \p options.
+Result<RestoreReport> prepareForServing(const ServiceOptions &options, const QString &source,
+                                        const QTemporaryDir &staging, const Clock &clock,
+                                        const CancelCheck &isCanceled)
+{
+    ServiceOptions restored = options;
+    restored.databaseLocation = staging.filePath(stagedDatabaseName);
+    restored.snapshotFolder.clear();
+    TRY(copyDatabase(source, restored.databaseLocation));
+    TRY(checkStructure(restored.databaseLocation, isCanceled));
+    if (const auto upgraded = openAndMigrate(restored.databaseLocation); !upgraded)
+        return upgraded.error();
+
+    // SQLite cannot open the locked database, and must not modify a damaged one.
+    const QString databasePath = resolvedPath(options.databaseLocation);
+    const QString replacedPath = staging.filePath(u"replaced.sqlite"_s);
+    if (const auto copied =
+            QFile::exists(databasePath) ? copyDatabase(databasePath, replacedPath) : Result<void>();
+        !copied)
+        return backupError(copied.error().detail +
+                           " Check the free disk space. If the file is unreadable, move it away."_L1);
+    if (isCanceled())
+        return canceledError();
+    TRY_ASSIGN(RestoreReport report, keepLaterChanges(options, replacedPath, restored.databaseLocation));
+
+    TRY_ASSIGN(auto service, Service::open(restored, clock));
+    TRY_ASSIGN(report.access, service->recordRestore());
+    TRY_ASSIGN(report.warnings, service->checkIntegrity());
     service.reset(); // Closing the last connection moves the write-ahead log into the database file.
-    if (QFileInfo(options.databaseLocation + "-wal"_L1).size() > 0)
+    if (QFileInfo(restored.databaseLocation + "-wal"_L1).size() > 0)
         return backupError(u"Cannot write the database. Check the free disk space."_s);
-    return violations;
+    return report;
 }
 
 /// Gives \p path the owner of the database or of its folder, so that the service can open a database that
@@ -181,56 +226,6 @@ Result<void> renameAll(const QList<std::pair<QString, QString>> &renames)
     return {};
 }
 
-/// Describes the changes in the database \p replacedPath that \p restoredPath lacks.
-QStringList describeDiscardedChanges(const QString &replacedPath, const QString &restoredPath)
-{
-    const QStringList unknown(u"The previous database is missing or unreadable, so the discarded changes are "
-                              "unknown. Sensor readings since the backup may be lost."_s);
-    const auto database = openReadOnly(replacedPath, RequiredSchema::CurrentOrOlder);
-    if (!database ||
-        (*database)->query("ATTACH ? AS restored", std::array{SqlValue(restoredPath)})->failure())
-        return unknown;
-    // The backup includes all changes up to the last common checkpoint. Only the operation IDs of sensors and
-    // phones contain "#", apart from the 16 bytes of a packed UUID.
-    const auto rows = (*database)->query(
-        "WITH pairs AS MATERIALIZED (SELECT a.username, a.actor_id, b.actor_id AS restored_id,"
-        "  (SELECT coalesce(max(change_number), 0) FROM main.history h JOIN restored.history g"
-        "   USING (change_number, tag) WHERE h.actor_id = a.actor_id AND g.actor_id = b.actor_id) AS common"
-        "  FROM main.accounts a LEFT JOIN restored.accounts b USING (account_id))"
-        " SELECT username, restored_id IS NULL, count(record_id), sum(collection = ? AND NOT deleted"
-        "  AND length(last_operation_id) <> 16 AND instr(last_operation_id, CAST('#' AS BLOB)))"
-        " FROM pairs p LEFT JOIN main.records r ON r.actor_id = p.actor_id AND change_number > common"
-        "  AND collection <> ? AND NOT EXISTS (SELECT 1 FROM restored.records s WHERE s.actor_id = "
-        "restored_id"
-        "   AND s.record_id = r.record_id AND s.deleted = r.deleted AND s.fields = r.fields)"
-        " GROUP BY p.actor_id HAVING count(record_id) > 0 OR restored_id IS NULL ORDER BY username",
-        std::array{SqlValue(entryCollection().name), SqlValue(bindingCollection().name)});
-    QStringList lines;
-    while (rows->next()) {
-        lines += u"  %1: %2, including %3 from sensors or phones"_s.arg(
-            rows->text(0), QString::number(rows->integer(2)), QString::number(rows->integer(3)));
-        if (rows->integer(1) != 0)
-            lines.last() += u" (the account is not in the backup)"_s;
-    }
-    QStringList returned;
-    const auto deleted = (*database)->query(
-        "SELECT username FROM restored.accounts WHERE password_hash <> '' AND account_id NOT IN"
-        " (SELECT account_id FROM main.accounts WHERE password_hash <> '') ORDER BY username",
-        {});
-    while (deleted->next())
-        returned +=
-            u"The account %1 exists again. If it was deleted on purpose, remove it."_s.arg(deleted->text(0));
-    if (rows->failure() || deleted->failure())
-        return unknown;
-    if (lines.isEmpty())
-        return returned << u"No changes to records were discarded."_s;
-    return returned
-           << u"Discarded changes to records, by account:"_s << lines
-           << u"Devices upload the changes that they have again. Readings from sensors or phones that no "
-              "device has downloaded may now exist only in the replaced database. To undo the restore, "
-              "run \"restore\" with that file."_s;
-}
-
 } // namespace
 
 Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString &path,
@@ -249,7 +244,7 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
 
     const QTemporaryDir staging(target + ".partial-XXXXXX"_L1);
     TRY(checkStagingFolder(staging, target));
-    const QString snapshot = staging.filePath(u"server.sqlite"_s);
+    const QString snapshot = staging.filePath(stagedDatabaseName);
     const Result<void> written = writeSnapshot(databasePath, snapshot, isCanceled);
     if (isCanceled())
         return canceledError();
@@ -271,8 +266,8 @@ Result<BackupReport> backUpDatabase(const ServiceOptions &options, const QString
     return report;
 }
 
-Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QString &path, const Clock &clock,
-                                     const CancelCheck &isCanceled)
+Result<RestoreReport> restoreDatabase(const ServiceOptions &options, const QString &path, const Clock &clock,
+                                      const CancelCheck &isCanceled)
 {
     if (isPostgres(options.databaseLocation))
         return backupError(
@@ -292,29 +287,41 @@ Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QStrin
         QFile::setPermissions(folder, ownerOnly | QFileDevice::ExeOwner);
     const QTemporaryDir staging(databasePath + ".partial-XXXXXX"_L1);
     TRY(checkStagingFolder(staging, databasePath));
-    ServiceOptions copy = options;
-    copy.databaseLocation = staging.filePath(u"server.sqlite"_s);
-    TRY(copyDatabase(source, copy.databaseLocation));
-    const auto violations = isCanceled() ? canceledError() : prepareForServing(copy, clock);
+    auto report = prepareForServing(options, source, staging, clock, isCanceled);
     if (isCanceled())
         return canceledError();
-    if (!violations)
-        return backupError(
-            u"Cannot restore %1. %2 Nothing was changed."_s.arg(path, violations.error().detail));
-    TRY(inheritOwner(copy.databaseLocation, databasePath));
-    TRY(flushToDisk(copy.databaseLocation));
+    if (!report)
+        return backupError(u"Cannot restore %1. %2 Nothing was changed."_s.arg(path, report.error().detail));
+    const QString restoredPath = staging.filePath(stagedDatabaseName);
+    TRY(inheritOwner(restoredPath, databasePath));
+    TRY(flushToDisk(restoredPath));
 
     // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
     const QString replacedPath = unusedReplacedPath(databasePath, clock);
     QList<std::pair<QString, QString>> renames;
     for (const QFile &file : currentFiles)
         renames.emplaceBack(file.fileName(), replacedPath + file.fileName().mid(databasePath.size()));
-    renames.emplaceBack(copy.databaseLocation, databasePath);
+    renames.emplaceBack(restoredPath, databasePath);
     TRY(renameAll(renames));
     TRY(flushToDisk(folder));
     currentFiles.clear(); // The locks would block SQLite.
-    const QString keptPath = QFile::exists(replacedPath) ? replacedPath : QString();
-    return BackupReport{*violations, keptPath, describeDiscardedChanges(replacedPath, databasePath)};
+    if (QFile::exists(replacedPath))
+        report->replacedPath = replacedPath;
+    const ManagedCopies copies(options.databaseLocation, options.snapshotFolder);
+    if (const Result<void> erased = copies.eraseRemovedAccounts(); !erased)
+        report->warnings += erased.error().detail;
+    return report;
+}
+
+Result<RestoreReport> recordExternalRestore(Service &service, const ServiceOptions &options)
+{
+    const ManagedCopies copies(options.databaseLocation, options.snapshotFolder);
+    const auto erasedCount =
+        eraseRestoredAccounts(options.databaseLocation, copies.accountsRemovedFromSnapshots());
+    RestoreReport report;
+    TRY_ASSIGN(report.access, service.recordRestore()); // A failed erasure must not prevent the revocation.
+    TRY_ASSIGN(report.erasedAccountCount, erasedCount);
+    return report;
 }
 
 } // namespace daybook::server

@@ -2,13 +2,13 @@
 
 #include "app/server/backup.h"
 #include "app/server/common/timerthread.h"
+#include "app/server/maintenance/sqlitefiles.h"
 #include "app/server/storage/erasure.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
 #include "sync/internal/logging.h"
 
 #include <QDir>
-#include <QRegularExpression>
 
 #include <array>
 
@@ -32,7 +32,8 @@ Result<bool> hasAnyRecord(const QString &databasePath)
 bool isSuperseded(const QString &oldPath, const QString &newPath, const CancelCheck &isCanceled)
 {
     const auto database = openReadOnly(newPath, RequiredSchema::Current);
-    if (!database || (*database)->query("ATTACH ? AS earlier", std::array{SqlValue(oldPath)})->failure())
+    if (!database || !openReadOnly(oldPath, RequiredSchema::CurrentOrOlder) ||
+        (*database)->query("ATTACH ? AS earlier", std::array{SqlValue(oldPath)})->failure())
         return false;
     (*database)->setCancelCheck(isCanceled);
     const auto missing = (*database)->query(
@@ -44,14 +45,6 @@ bool isSuperseded(const QString &oldPath, const QString &newPath, const CancelCh
     return !missing->next() && !missing->failure();
 }
 
-/// Returns a pattern for the names that consist of \p prefix, a date and the pattern \p rest. Captures the
-/// date.
-QRegularExpression datedNamePattern(const QString &prefix, const QString &rest)
-{
-    const QString pattern = QRegularExpression::escape(prefix) + uR"((\d{4}-\d\d-\d\d))"_s + rest;
-    return QRegularExpression(QRegularExpression::anchoredPattern(pattern));
-}
-
 } // namespace
 
 DailySnapshots::DailySnapshots(const ServiceOptions &service, const SnapshotOptions &options,
@@ -59,14 +52,9 @@ DailySnapshots::DailySnapshots(const ServiceOptions &service, const SnapshotOpti
     : m_service(service),
       m_options(options),
       m_clock(clock),
-      m_metrics(metrics)
+      m_metrics(metrics),
+      m_copies(service.databaseLocation, service.snapshotFolder)
 {
-    const QFileInfo database(service.databaseLocation);
-    m_folder = options.folder.isEmpty() ? database.dir().absoluteFilePath(u"snapshots"_s)
-                                        : QDir(options.folder).absolutePath();
-    // The names include the suffix of the database, so that server.sqlite and server.db do not share them.
-    m_namePrefix = database.completeBaseName() + u'-';
-    m_nameSuffix = database.fileName().mid(database.completeBaseName().size());
 }
 
 void DailySnapshots::start()
@@ -84,27 +72,30 @@ bool DailySnapshots::update(const std::stop_token &stopToken)
 {
     if (!isEnabled())
         return true;
-    const Result<void> result = writeIfDue([&stopToken] { return stopToken.stop_requested(); });
+    const CancelCheck isCanceled = [&stopToken] { return stopToken.stop_requested(); };
+    const Result<void> result = m_copies.runExclusively([&] { return writeIfDue(isCanceled); }, stopToken);
     const bool isFailing = !result && !stopToken.stop_requested();
     if (isFailing)
         qCWarning(lcServer,
                   "Cannot write the daily snapshot. %s Check the database, and the free space and the "
                   "permissions of %s. The server retries later.",
-                  qUtf8Printable(result.error().detail), qUtf8Printable(m_folder));
+                  qUtf8Printable(result.error().detail), qUtf8Printable(m_copies.snapshotFolder()));
     m_metrics.setSnapshotFailing(isFailing);
     return !isFailing;
 }
 
 QString DailySnapshots::restoreHint() const
 {
-    const QList<QDate> existing = isPostgres(m_service.databaseLocation) ? QList<QDate>() : dates();
-    if (existing.isEmpty())
+    if (m_copies.snapshotDates().isEmpty())
         return {};
     if (const auto hasRecords = hasAnyRecord(m_service.databaseLocation); !hasRecords || *hasRecords)
         return {};
+    const QString latest = m_copies.latestSnapshot();
+    if (latest.isEmpty())
+        return {};
     return u"The database has no entries, but it has snapshots. To get the entries back, stop the server and "
            "run:\n  daybook-server restore \"%1\" --database \"sqlite://%2\""_s.arg(
-               pathFor(existing.last()), m_service.databaseLocation);
+               latest, m_service.databaseLocation);
 }
 
 bool DailySnapshots::isEnabled() const
@@ -112,37 +103,18 @@ bool DailySnapshots::isEnabled() const
     return m_options.count > 0 && !isPostgres(m_service.databaseLocation);
 }
 
-QString DailySnapshots::pathFor(QDate date) const
-{
-    return QDir(m_folder).filePath(m_namePrefix + date.toString(Qt::ISODate) + m_nameSuffix);
-}
-
-QList<QDate> DailySnapshots::dates() const
-{
-    const QRegularExpression pattern =
-        datedNamePattern(m_namePrefix, QRegularExpression::escape(m_nameSuffix));
-    QList<QDate> found;
-    const QStringList names = QDir(m_folder).entryList(QDir::Files | QDir::Hidden, QDir::Name);
-    for (const QString &name : names) {
-        if (const QDate date = QDate::fromString(pattern.match(name).captured(1), Qt::ISODate);
-            date.isValid())
-            found.append(date);
-    }
-    return found;
-}
-
 Result<void> DailySnapshots::writeIfDue(const CancelCheck &isCanceled) const
 {
-    removePartialSnapshots();
+    m_copies.removePartialCopies();
     const QDate today = toUtcDateTime(m_clock.now()).date();
-    const QString path = pathFor(today);
+    const QString path = m_copies.snapshotPath(today);
     if (QFileInfo(path).isFile())
         return {};
     TRY_ASSIGN(const bool hasRecords, hasAnyRecord(m_service.databaseLocation));
     if (!hasRecords)
         return {};
-    if (!QFile::exists(m_folder) && QDir().mkpath(m_folder))
-        QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    if (const QString &folder = m_copies.snapshotFolder(); !QFile::exists(folder) && QDir().mkpath(folder))
+        QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     TRY_ASSIGN(const BackupReport report, backUpDatabase(m_service, path, isCanceled));
     if (report.violations.isEmpty())
         removeOldSnapshots(today, isCanceled);
@@ -154,31 +126,25 @@ Result<void> DailySnapshots::writeIfDue(const CancelCheck &isCanceled) const
     return {};
 }
 
-/// Removes the staging folders that backUpDatabase() has left after a crash or a power failure.
-void DailySnapshots::removePartialSnapshots() const
-{
-    const QRegularExpression pattern =
-        datedNamePattern(m_namePrefix, QRegularExpression::escape(m_nameSuffix) + uR"(\.partial-\w{6})"_s);
-    const QDir folder(m_folder);
-    const QStringList names = folder.entryList(QDir::Dirs | QDir::Hidden | QDir::NoSymLinks).filter(pattern);
-    for (const QString &name : names)
-        QDir(folder.filePath(name)).removeRecursively();
-}
-
 void DailySnapshots::removeOldSnapshots(QDate today, const CancelCheck &isCanceled) const
 {
-    QList<QDate> candidates = dates();
+    QList<QDate> candidates = m_copies.snapshotDates();
     // A later date means that the clock is wrong or was wrong. Such a file must not displace another
     // snapshot.
     candidates.removeIf([today](QDate date) { return date > today; });
     QStringList keptPaths;
     for (qsizetype i = 0; i < candidates.size() - m_options.count && !isCanceled(); ++i) {
-        const QString path = pathFor(candidates[i]);
-        if (!isSuperseded(path, pathFor(today), isCanceled))
+        const QString path = m_copies.snapshotPath(candidates[i]);
+        if (!isSuperseded(path, m_copies.snapshotPath(today), isCanceled)) {
             keptPaths.append(path);
-        else if (QFile file(path); !file.remove())
-            qCWarning(lcServer, "Cannot remove the old snapshot %s: %s. Check its permissions.",
-                      qUtf8Printable(path), qUtf8Printable(file.errorString()));
+            continue;
+        }
+        // An interrupted erasure leaves a write-ahead log.
+        for (const QStringList paths = databaseFiles(path); const QString &filePath : paths) {
+            if (QFile file(filePath); file.exists() && !file.remove())
+                qCWarning(lcServer, "Cannot remove the old snapshot %s: %s. Check its permissions.",
+                          qUtf8Printable(filePath), qUtf8Printable(file.errorString()));
+        }
     }
     if (!keptPaths.isEmpty() && !isCanceled())
         qCWarning(lcServer,

@@ -276,6 +276,7 @@ int serve(const ServerOptions &options, const Clock &clock)
                     qPrintable(completeLink(**invitation, *link)));
     if (options.isHome || needsAccount)
         printAddressNote(*link, options, stdout);
+    (*service)->resumeRemovals();
     snapshots.start();
     std::fflush(stdout);
 
@@ -417,6 +418,8 @@ int manageWebhooks(const ServerOptions &options, const Clock &clock)
         return report((*service)->webhookSummaries());
     if (options.command == ServerOptions::Command::RemoveWebhook)
         return report((*service)->removeWebhook(options.webhook.toLongLong()), "Removed the webhook.");
+    if (options.command == ServerOptions::Command::ResumeWebhook)
+        return report((*service)->resumeWebhook(options.webhook.toLongLong()), "Resumed the webhook.");
     const auto secret = (*service)->addWebhook(options.webhook, options.username);
     return secret ? report(QStringList(*secret)) : fail(GeneralFailure, secret.error());
 }
@@ -431,7 +434,11 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
         return report(
             (*service)->purge(PurgeScope::WithOrphanedRows),
             "Purged the idle sessions, expired responses, idempotency records and rows without an account.");
-    return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
+    const auto result = recordExternalRestore(**service, options.service);
+    if (!result)
+        return fail(GeneralFailure, result.error());
+    return report(QStringList(u"Recorded the restore. Clients will download all entries again."_s) +
+                  restoreLines(*result));
 }
 
 int distribute(const QString &location)
@@ -477,28 +484,33 @@ int copyToTarget(const ServerOptions &options)
                   "Copied the database. Set \"database\" to the target before you start the server.");
 }
 
-int backUpOrRestore(const ServerOptions &options, const Clock &clock)
+void printWarnings(const QStringList &warnings)
+{
+    for (const QString &warning : warnings)
+        std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(warning));
+}
+
+int backUp(const ServerOptions &options)
 {
     blockTerminationSignals(); // Cancel the operation instead, so that the temporary files are removed.
-    const bool isRestore = options.command == ServerOptions::Command::Restore;
-    const QString &path = options.backupPath;
-    const auto result = isRestore ? restoreDatabase(options.service, path, clock, isTerminationPending)
-                                  : backUpDatabase(options.service, path, isTerminationPending);
+    const auto result = backUpDatabase(options.service, options.backupPath, isTerminationPending);
     if (!result)
         return fail(GeneralFailure, result.error());
-    for (const QString &violation : result->violations)
-        std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(violation));
+    printWarnings(result->violations);
     const QString database = QDir::cleanPath(options.service.databaseLocation);
-    if (!isRestore)
-        return report(QStringList(u"Backed up %1 to %2."_s.arg(database, path)));
-    QStringList lines(u"Restored %1 from %2."_s.arg(database, path));
-    if (!result->replacedPath.isEmpty())
-        lines.append(u"The replaced database is now %1."_s.arg(result->replacedPath));
-    lines.append(result->discardedChanges);
-    lines.append(u"All devices were signed out, and all API tokens were revoked. Old passwords are valid "
-                 "again: accounts are as they were at the time of the backup. Repeat any later password "
-                 "changes, and disable or remove accounts again."_s);
-    return report(lines);
+    return report(QStringList(u"Backed up %1 to %2."_s.arg(database, options.backupPath)));
+}
+
+int restore(const ServerOptions &options, const Clock &clock)
+{
+    blockTerminationSignals();
+    const auto result = restoreDatabase(options.service, options.backupPath, clock, isTerminationPending);
+    if (!result)
+        return fail(GeneralFailure, result.error());
+    printWarnings(result->warnings);
+    const QString database = QDir::cleanPath(options.service.databaseLocation);
+    return report(QStringList(u"Restored %1 from %2."_s.arg(database, options.backupPath)) +
+                  restoreLines(*result));
 }
 
 } // namespace
@@ -528,11 +540,12 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::RevokeSessions: return revokeSessions(*options, clock);
     case ServerOptions::Command::AddWebhook:
     case ServerOptions::Command::ListWebhooks:
+    case ServerOptions::Command::ResumeWebhook:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
     case ServerOptions::Command::Check: return checkDatabase(options->service);
     case ServerOptions::Command::Copy: return copyToTarget(*options);
-    case ServerOptions::Command::BackUp:
-    case ServerOptions::Command::Restore: return backUpOrRestore(*options, clock);
+    case ServerOptions::Command::BackUp: return backUp(*options);
+    case ServerOptions::Command::Restore: return restore(*options, clock);
     case ServerOptions::Command::Distribute: return distribute(options->service.databaseLocation);
     case ServerOptions::Command::Purge:
     case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);

@@ -76,7 +76,7 @@ Result<void> setListenAddress(HttpOptions &http, const QString &value)
 
 Result<void> setAdminListenAddress(ServerOptions &options, const QString &value)
 {
-    options.service.hasPublicMetrics = false;
+    options.service.hasLocalMetrics = false;
     options.adminHttp = HttpOptions{.addressOption = u"--admin-listen"_s};
     return setListenAddress(*options.adminHttp, value);
 }
@@ -223,7 +223,9 @@ const QList<OptionSpec> settings = {
     {u"public-url"_s, "URL", "Address in the links for phones, and without\n--home also for computers",
      setPublicUrl},
     {u"admin-listen"_s, "HOST:PORT",
-     "Serve /metrics only here, over plain HTTP,\ntogether with /livez and /readyz", setAdminListenAddress},
+     "Serve /metrics only here, over plain HTTP,\ntogether with /livez and /readyz (default: at\n--listen, "
+     "but only for this machine)",
+     setAdminListenAddress},
     {u"tls-cert"_s, "FILE", "Serve HTTPS with this PEM certificate chain",
      [](auto &options, auto &value) { return assign(options.http.tlsCertificate, value); }},
     {u"tls-key"_s, "FILE", "PEM private key of the certificate",
@@ -244,7 +246,7 @@ const QList<OptionSpec> settings = {
     {u"snapshots"_s, "COUNT", "Daily snapshots of an SQLite database to keep;\n0 for none (default: 30)",
      setSnapshotCount},
     {u"snapshot-folder"_s, "DIR", "Folder for the snapshots\n(default: snapshots, next to the database)",
-     [](auto &options, auto &value) { return assign(options.snapshots.folder, value); }},
+     [](auto &options, auto &value) { return assign(options.service.snapshotFolder, value); }},
     {u"response-retention"_s, "TIME", "How long responses are replayed (default: 30d)",
      [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
     {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
@@ -326,9 +328,9 @@ const QList<CommandSpec> commands = {
      "account",
      "remove",
      "Permanently delete an account and its entries",
-     {u"username"_s, u"yes"_s},
-     "--username is required. Entries on the user's devices are not deleted.\n"
-     "Snapshots keep the entries until they expire.\n\n"
+     {u"username"_s, u"yes"_s, u"snapshot-folder"_s},
+     "--username is required. The account is also erased from the server's snapshots.\n"
+     "Entries on the user's devices and in your own backups are not deleted.\n\n"
      "Example:\n  daybook-server account remove --username ana"},
     {Command::ListAccounts,
      "account",
@@ -387,6 +389,12 @@ const QList<CommandSpec> commands = {
      "List webhooks and their pending events",
      {},
      "Example:\n  daybook-server webhook list"},
+    {Command::ResumeWebhook,
+     "webhook",
+     "resume",
+     "Resume a webhook that a restore has paused",
+     {},
+     "Example:\n  daybook-server webhook resume 1"},
     {Command::RemoveWebhook,
      "webhook",
      "remove",
@@ -428,10 +436,10 @@ const QList<CommandSpec> commands = {
      nullptr,
      "restore",
      "Replace an SQLite database with a backup",
-     {},
-     "Stop the server first. The replaced database is kept under a new name.\n"
-     "All devices are signed out, and all API tokens are revoked.\n"
-     "For PostgreSQL, use pg_restore.\n\n"
+     {u"snapshot-folder"_s},
+     "Stop the server first. The replaced database is kept under a new name. If it is\n"
+     "readable, passwords and the entries from sensors and phones stay as they are.\n"
+     "Includes the command \"restored\". For PostgreSQL, use pg_restore.\n\n"
      "Example:\n  daybook-server restore /srv/backup/daybook-2026-05-01.sqlite"},
     {Command::Distribute,
      nullptr,
@@ -444,9 +452,9 @@ const QList<CommandSpec> commands = {
      nullptr,
      "restored",
      "Prepare a database that another tool has restored",
-     {},
-     "Upgrades the schema, and makes all clients download their entries again.\n"
-     "\"restore\" includes this command.\n\n"
+     {u"snapshot-folder"_s},
+     "Upgrades the schema, signs out all devices and phones, revokes read-only tokens\n"
+     "and unused links, and pauses webhooks. Add-only tokens stay valid, and are listed.\n\n"
      "Example:\n  daybook-server restored"},
 };
 
@@ -488,14 +496,14 @@ void describeCommandLine(CLI::App &app)
         addOption(app, spec, "Account options");
     app.add_subcommand("account", "Manage accounts: add, passwd, remove, list,\nquota, disable, enable");
     app.add_subcommand("session", "Manage devices, tokens and links: list, revoke");
-    app.add_subcommand("webhook", "Manage webhooks: add, list, remove");
+    app.add_subcommand("webhook", "Manage webhooks: add, list, resume, remove");
 
     for (const CommandSpec &command : commands) {
         CLI::App *parent = command.group ? app.get_subcommand(command.group) : &app;
         CLI::App *subcommand = parent->add_subcommand(command.name, command.summary)->footer(command.footer);
         if (command.command == Command::AddWebhook)
             subcommand->add_option("URL")->description("HTTPS URL of the receiver")->required();
-        if (command.command == Command::RemoveWebhook)
+        if (command.command == Command::ResumeWebhook || command.command == Command::RemoveWebhook)
             subcommand->add_option("NUMBER")->description("Number shown by \"webhook list\"")->required();
         if (command.command == Command::RevokeSessions)
             subcommand->add_option("ID")->description("ID shown by \"session list\"");

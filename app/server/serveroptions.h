@@ -40,6 +40,7 @@ struct ServerOptions
         RevokeSessions,
         AddWebhook,
         ListWebhooks,
+        ResumeWebhook,
         RemoveWebhook,
         Purge,
         Check,
@@ -69,7 +70,7 @@ struct ServerOptions
     std::optional<qint64> quotaBytes; ///< see AccountService::setQuota()
     QString sessionId;
     bool isAllSelected = false; ///< `--all`
-    QString webhook;            ///< the URL to add or the number to remove
+    QString webhook;            ///< the URL to add or the number to resume or remove
     QString backupPath;         ///< the file to write or restore
     QString copyTarget;         ///< SQLite file path or `postgresql://` URL
     QString helpText;           ///< for ShowHelp

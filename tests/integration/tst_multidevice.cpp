@@ -156,6 +156,8 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(database) && QFile::rename(database + QStringLiteral(".backup"), database));
         QCOMPARE(m_system->server.run({QStringLiteral("restored")}), 0);
         QVERIFY(m_system->server.start());
+        QCOMPARE(m_system->sync().exitCode, 5);
+        QVERIFY(m_system->signInOn(m_system->client) && m_system->signInOn(*m_laptop));
         QCOMPARE(m_system->sync().exitCode, 4);
         QCOMPARE(m_system->syncState(old), QStringLiteral("synced"));
         QCOMPARE(m_system->syncState(lost), QStringLiteral("synced"));

@@ -336,6 +336,11 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
     RecordOperation operation = draftOperation(actor, key, draft);
     RecordRepository records(transaction, m_schema, actor.id);
     records.lock();
+    if (draft.equivalentRequests) {
+        for (const QList<Fields> requests = draft.equivalentRequests(draftContext(records, actor));
+             const Fields &request : requests)
+            operation.equivalentFingerprints += contentHash(request);
+    }
     // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
     if (draft.origin != RecordDraft::Origin::Device && records.find(operation.request.id))
         return gate(transaction, actor)

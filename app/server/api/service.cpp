@@ -71,6 +71,7 @@ struct Service::Private
     AccountService accounts;
     std::atomic<bool> draining = false;
     AccountController accountController;
+    const ManagedCopies copies{options.databaseLocation, options.snapshotFolder};
     std::optional<RetentionJob> retentionJob;
     std::optional<WebhookDispatcher> webhookDispatcher;
 };
@@ -90,7 +91,8 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
       accountController(*executor, authenticator, accounts, clock, options.registrationOpen,
                         options.signUpsPerHour)
 {
-    retentionJob.emplace(*executor, options.schema, authenticator, accounts, clock, options.purgeInterval);
+    retentionJob.emplace(*executor, options.schema, authenticator, accounts, copies, clock,
+                         options.purgeInterval);
 }
 
 // The order matters: stop everything that submits tasks, then the executor. Its remaining callbacks still use
@@ -138,6 +140,8 @@ ServerResponse Service::Private::configResponse() const
     config.maximumBatch = maximumBatchOperations;
     config.collectionLimit = maximumCollections;
     config.schemaVersions = {recordSchemaVersion};
+    if (options.decodeEntry)
+        config.schemaVersions.prepend(entryRequestSchemaVersion);
     config.serverTime = clock.now();
     config.registrationOpen = options.registrationOpen;
     return jsonResponse(200, encodeConfig(config));
@@ -233,7 +237,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::Live: return respond(livenessResponse());
     case Endpoint::Ready: return d->handleReadiness(std::move(respond));
     case Endpoint::ReadMetrics:
-        return respond(d->options.hasPublicMetrics ? d->metricsResponse() : unknownPathResponse());
+        return respond(d->options.hasLocalMetrics && request.isLocal ? d->metricsResponse()
+                                                                     : unknownPathResponse());
     case Endpoint::ReadOpenApi: return respond(openApiResponse());
     }
 }
@@ -266,7 +271,15 @@ Result<RevocationReport> Service::changePassword(const QString &username, const 
     return d->accounts.changePassword(username, newPassword);
 }
 
-Result<void> Service::removeAccount(const QString &username) { return d->accounts.removeAccount(username); }
+Result<void> Service::removeAccount(const QString &username)
+{
+    TRY(d->accounts.removeAccount(username));
+    if (const Result<void> erased = d->copies.eraseRemovedAccounts(); !erased)
+        return Error{erased.error().kind, "The account is removed. "_L1 + erased.error().detail};
+    return {};
+}
+
+void Service::resumeRemovals() { d->retentionJob->requestRemovals(); }
 
 AccountService &Service::accounts() { return d->accounts; }
 
@@ -281,6 +294,18 @@ Result<void> Service::purge(PurgeScope scope)
 Result<QStringList> Service::checkIntegrity()
 {
     return server::checkIntegrity(d->executor->location(), d->options.schema);
+}
+
+Result<RestoredAccess> Service::recordRestore()
+{
+    TRY_ASSIGN(const RevocationReport report, d->accounts.revokeRestoredCredentials());
+    RestoredAccess access{report.exposed, {}};
+    TRY(toResult(d->executor->writeBlocking([&access](Transaction &transaction) {
+        WebhookRepository webhooks(transaction);
+        access.webhooks = webhooks.pauseAll() ? webhooks.list() : QStringList();
+    })));
+    TRY(beginEpoch());
+    return access;
 }
 
 Result<void> Service::beginEpoch()
@@ -324,6 +349,16 @@ Result<void> Service::removeWebhook(qint64 number)
     if (removed)
         return {};
     return Error{ErrorKind::NotFound, u"No webhook with this number exists. See \"webhook list\"."_s};
+}
+
+Result<void> Service::resumeWebhook(qint64 number)
+{
+    bool isResumed = false;
+    TRY(toResult(d->executor->writeBlocking(
+        [&](Transaction &transaction) { isResumed = WebhookRepository(transaction).resume(number); })));
+    if (isResumed)
+        return {};
+    return Error{ErrorKind::NotFound, u"No paused webhook has this number. See \"webhook list\"."_s};
 }
 
 void Service::startWebhookDelivery()

@@ -24,6 +24,7 @@ class AccountService;
 struct ServiceOptions
 {
     QString databaseLocation; ///< SQLite file path or `postgresql://` URL
+    QString snapshotFolder;   ///< see ManagedCopies
     /// The collections whose records are validated, and that the change feed has by default. The service also
     /// stores collections that are not listed here.
     Schema schema;
@@ -37,8 +38,8 @@ struct ServiceOptions
     std::optional<ServerResponse> startPage; ///< the response to `GET /`
     QString publicUrl; ///< the address at which browsers reach the server; empty if it is unknown
     bool registrationOpen = false;
-    int signUpsPerHour = 10;      ///< per client address, not counting invitations; 0 for no limit
-    bool hasPublicMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`
+    int signUpsPerHour = 10;     ///< per client address, not counting invitations; 0 for no limit
+    bool hasLocalMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
@@ -55,6 +56,13 @@ struct ServiceOptions
 /// Such rows stay on the Citus workers after only the coordinator was restored. A later backup of the
 /// coordinator would make them usable again, so they are deleted only on the operator's command.
 enum class PurgeScope { Expired, WithOrphanedRows };
+
+/// The credentials and webhooks that the operator must review after Service::recordRestore().
+struct RestoredAccess
+{
+    QList<StoredCredential> addOnlyTokens; ///< are still valid
+    QStringList webhooks;                  ///< Service::webhookSummaries(), if any webhook is paused
+};
 
 /// The sync server without its HTTP transport. Owns the controllers, the database threads and the background
 /// jobs.
@@ -79,8 +87,10 @@ public:
     Result<void> addAccount(const QString &username, const QString &password, const QString &displayName);
     /// Validates \p newPassword and sets it for \p username. See AccountService::changePassword().
     Result<RevocationReport> changePassword(const QString &username, const QString &newPassword);
-    /// Deletes the account \p username and all of its data.
+    /// Deletes the account \p username and all of its data, also from the ManagedCopies.
     Result<void> removeAccount(const QString &username);
+    /// Starts to finish the removals that a crash or a shutdown has interrupted. Does not block.
+    void resumeRemovals();
     /// Returns the service that lists and disables accounts and revokes their credentials.
     AccountService &accounts();
 
@@ -88,8 +98,10 @@ public:
     Result<void> purge(PurgeScope scope = PurgeScope::Expired);
     /// Runs server::checkIntegrity() on the database of this service.
     Result<QStringList> checkIntegrity();
-    /// Records that the database was restored from a backup. Expires all cursors and raises the lowest
-    /// version of every account.
+    /// Prepares a database that was restored from a backup, which may have credentials and webhooks that were
+    /// revoked later. Applies CredentialEvent::Restore, pauses all webhooks, and calls beginEpoch().
+    Result<RestoredAccess> recordRestore();
+    /// Expires all cursors and raises the lowest version of every account.
     Result<void> beginEpoch();
 
     /// Adds a webhook for the account \p username, or for all accounts if it is empty. Returns the signing
@@ -99,6 +111,8 @@ public:
     Result<QStringList> webhookSummaries();
     /// Removes the webhook with the \p number that webhookSummaries() shows.
     Result<void> removeWebhook(qint64 number);
+    /// Delivers the events of the webhook \p number again after recordRestore() has paused it.
+    Result<void> resumeWebhook(qint64 number);
     /// Starts delivering webhook events. Delivery continues until the service is destroyed.
     void startWebhookDelivery();
 

@@ -123,8 +123,8 @@ bool removeNextBatch(Transaction &transaction, qint64 actorId)
     transaction.execute("DELETE FROM account_state WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM invitations WHERE actor_id = ?", {actorId});
     transaction.execute("DELETE FROM webhooks WHERE actor_id = ?", {actorId});
-    transaction.execute("DELETE FROM accounts WHERE actor_id = ?", {actorId});
     addRemovalMarker(transaction, actorId);
+    transaction.execute("DELETE FROM accounts WHERE actor_id = ?", {actorId});
     return true;
 }
 
@@ -486,7 +486,8 @@ Outcome AccountService::beginOrphanRemoval(qint64 actorId)
 {
     // A Citus worker can commit a sign-up before the coordinator does, so the rows of a new account may seem
     // to have no account. The insert waits for that transaction, and then does nothing.
-    const QString placeholder = u"orphan %1"_s.arg(actorId); // No username contains a space.
+    const QString placeholder =
+        orphanAccountPrefix + QString::number(actorId); // No username contains a space.
     return m_executor.writeBlocking([&](Transaction &transaction) {
         transaction.execute(
             "INSERT INTO accounts (actor_id, account_id, username, username_key, display_name,"
@@ -576,30 +577,35 @@ Result<RevocationReport> AccountService::revokeCredential(const QString &id)
 
 Result<int> AccountService::revokeAllCredentials(const QString &username)
 {
-    return applyToAccounts(username.isEmpty() ? CredentialEvent::ServerRevocation
-                                              : CredentialEvent::AccountRevocation,
-                           username);
+    const CredentialEvent event =
+        username.isEmpty() ? CredentialEvent::ServerRevocation : CredentialEvent::AccountRevocation;
+    TRY_ASSIGN(const RevocationReport report, applyToAccounts(event, username));
+    return static_cast<int>(report.revoked.size());
 }
 
-Result<int> AccountService::revokeRestoredCredentials()
+Result<RevocationReport> AccountService::revokeRestoredCredentials()
 {
     return applyToAccounts(CredentialEvent::Restore, {});
 }
 
-/// Applies \p event to \p username, or to the whole server if it is empty. Returns the number of revoked
-/// credentials.
-Result<int> AccountService::applyToAccounts(CredentialEvent event, const QString &username)
+/// Applies \p event to \p username, or to the whole server if it is empty.
+Result<RevocationReport> AccountService::applyToAccounts(CredentialEvent event, const QString &username)
 {
     bool exists = false;
-    qsizetype count = 0;
+    RevocationReport total;
     TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
-        count = 0; // The transaction may be retried.
+        total = {}; // The transaction may be retried.
         const QList<std::optional<qint64>> owners = selectCredentialOwners(transaction, username);
         exists = !owners.isEmpty();
-        for (const std::optional<qint64> &owner : owners)
-            count += m_authenticator.credentials(transaction).apply(event, owner).revoked.size();
+        for (const std::optional<qint64> &owner : owners) {
+            const RevocationReport report = m_authenticator.credentials(transaction).apply(event, owner);
+            total.revoked += report.revoked;
+            total.exposed += report.exposed;
+        }
     })));
-    return exists ? Result<int>(static_cast<int>(count)) : unknownAccountError();
+    if (!exists)
+        return unknownAccountError();
+    return total;
 }
 
 TransactionExecutor::Outcome AccountService::findAccount(const QString &username,

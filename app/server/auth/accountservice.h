@@ -74,7 +74,7 @@ public:
     /// Revokes the credentials of \p username, or all credentials if it is empty. Returns their number.
     Result<int> revokeAllCredentials(const QString &username = {});
     /// Applies CredentialEvent::Restore, because a backup may contain credentials that were revoked later.
-    Result<int> revokeRestoredCredentials();
+    Result<RevocationReport> revokeRestoredCredentials();
 
 private:
     struct StoredAccount
@@ -94,7 +94,7 @@ private:
     std::optional<qint64> insertAccount(Transaction &transaction, const AccountResource &account,
                                         const QByteArray &passwordHash) const;
     std::optional<qint64> beginRemoval(Transaction &transaction, const QString &username) const;
-    Result<int> applyToAccounts(CredentialEvent event, const QString &username);
+    Result<RevocationReport> applyToAccounts(CredentialEvent event, const QString &username);
     Result<void> updateAccount(const char *sql, const SqlValue &value, const QString &username);
 
     TransactionExecutor &m_executor;

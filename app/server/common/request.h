@@ -20,7 +20,8 @@ struct ServerRequest
     QByteArray target;                                ///< path and query, not decoded
     QList<std::pair<QByteArray, QByteArray>> headers; ///< in order; repeated headers are not joined
     QByteArray body;
-    QString clientKey; ///< client key for rate limits and the access log
+    QString clientKey;    ///< client key for rate limits and the access log
+    bool isLocal = false; ///< comes from a program on this machine that is not a proxy
 
     /// Returns the values of all headers called \p name, ignoring case.
     QList<QByteArray> headerValues(const char *name) const;

@@ -7,6 +7,8 @@
 
 #include <DaybookSync/Clock>
 
+#include <algorithm>
+
 namespace http = boost::beast::http;
 
 namespace daybook::server {
@@ -43,6 +45,16 @@ ServerRequest toServerRequest(const http::request_header<> &header, const QStrin
         request.headers.append({toBytes(line.name_string()), toBytes(line.value())});
     request.clientKey = peerAddress.isEmpty() ? forwardedClient(request) : peerAddress;
     return request;
+}
+
+bool isForwarded(const http::request_header<> &header)
+{
+    // By default, nginx adds no header, but forwards with HTTP/1.0.
+    return header.version() == 10 || std::any_of(header.begin(), header.end(), [](const auto &line) {
+               const QByteArray name = toBytes(line.name_string()).toLower();
+               return name.startsWith("x-forwarded-") || name == "forwarded" || name == "x-real-ip" ||
+                      name == "via";
+           });
 }
 
 HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &options)

@@ -21,6 +21,9 @@ struct ResponseOptions
 /// client is then taken from X-Forwarded-For.
 ServerRequest toServerRequest(const boost::beast::http::request_header<> &header, const QString &peerAddress);
 
+/// Returns whether a proxy has forwarded the request with \p header, as far as the header shows it.
+bool isForwarded(const boost::beast::http::request_header<> &header);
+
 /// Converts \p response to a Beast message and adds the headers that every response carries.
 HttpResponse toHttpResponse(ServerResponse response, const ResponseOptions &options);
 

@@ -16,6 +16,12 @@ std::optional<ip::address> parseAddress(const std::string &text)
     return isMapped ? ip::make_address_v4(ip::v4_mapped, address.to_v6()) : address;
 }
 
+bool isSameMachine(const std::string &peer, const std::string &own)
+{
+    const auto address = parseAddress(peer);
+    return address && (address->is_loopback() || address == parseAddress(own));
+}
+
 QString clientKey(const std::string &address)
 {
     const auto parsed = parseAddress(address);

@@ -41,6 +41,15 @@ void acknowledgeNow([[maybe_unused]] HttpStream::Socket &socket)
 #endif
 }
 
+bool isPeerOnThisMachine(const HttpStream::Socket &socket)
+{
+    error_code peerError;
+    error_code ownError;
+    const net::ip::address peer = socket.remote_endpoint(peerError).address();
+    const net::ip::address own = socket.local_endpoint(ownError).address();
+    return !peerError && !ownError && isSameMachine(peer.to_string(), own.to_string());
+}
+
 /// Returns the response to a CORS preflight request. The wildcard does not cover Authorization.
 ServerResponse preflightResponse()
 {
@@ -90,6 +99,7 @@ void HttpConnection::start()
     net::dispatch(m_socket.get_executor(), [self = shared_from_this()] {
         error_code ignored;
         self->m_socket.set_option(net::ip::tcp::no_delay(true), ignored);
+        self->m_isPeerOnThisMachine = isPeerOnThisMachine(self->m_socket);
         self->startDeadline(self->m_context->limits.requestTimeout);
         self->m_stream.async_handshake([self](error_code error) {
             if (error || self->m_deadlineExpired)
@@ -173,6 +183,7 @@ void HttpConnection::parseHeader()
 
     // Copy the headers before parsing the body, so that chunked trailers cannot add to them.
     m_request = toServerRequest(header, m_peerAddress);
+    m_request.isLocal = m_isPeerOnThisMachine && !isForwarded(header);
     m_clientKey = m_request.clientKey;
     if (m_parser->is_done())
         return handle();

@@ -106,6 +106,7 @@ private:
     std::shared_ptr<BufferQuota> m_largeBodySlot;
     std::shared_ptr<BufferQuota> m_largeResponseSlot;
     Phase m_phase = Phase::Idle;
+    bool m_isPeerOnThisMachine = false;
     bool m_deadlineExpired = false;
     bool m_finishing = false;
 };

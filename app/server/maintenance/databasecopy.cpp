@@ -165,6 +165,8 @@ Result<void> CopyConnection::checkIsEmpty()
     const std::optional<int> version = m_database->schemaVersion();
     if (!version)
         return statementError();
+    if (*version > 0 && !m_isPostgres)
+        TRY(withLocation(checkSchemaObjects(*m_database)));
     const char *selectContent = "SELECT 1 FROM sqlite_schema";
     if (*version > 0)
         selectContent = "SELECT 1 FROM accounts LIMIT 1";

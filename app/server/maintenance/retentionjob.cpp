@@ -4,6 +4,7 @@
 #include "app/server/maintenance/distribution.h"
 #include "app/server/records/recordrepository.h"
 #include "app/server/storage/erasure.h"
+#include "sync/internal/logging.h"
 #include "sync/internal/testhooks/failpoint.h"
 
 #include <QSet>
@@ -151,12 +152,14 @@ QSet<qint64> actorIdsIn(Transaction &transaction, const char *table)
 } // namespace
 
 RetentionJob::RetentionJob(TransactionExecutor &executor, const Schema &schema,
-                           const Authenticator &authenticator, AccountService &accounts, const Clock &clock,
+                           const Authenticator &authenticator, AccountService &accounts,
+                           const ManagedCopies &copies, const Clock &clock,
                            std::chrono::milliseconds interval)
     : m_executor(executor),
       m_schema(schema),
       m_authenticator(authenticator),
       m_accounts(accounts),
+      m_copies(copies),
       m_clock(clock),
       m_removalThread([this](const std::stop_token &stopToken) {
           std::unique_lock lock(m_mutex);
@@ -214,7 +217,13 @@ RetentionJob::Outcome RetentionJob::run(const std::stop_token &stopToken)
 
 RetentionJob::Outcome RetentionJob::finishRemovals(const std::stop_token &stopToken)
 {
-    const Outcome outcome = processAccounts(AccountFilter::Removed, stopToken);
+    Outcome outcome = processAccounts(AccountFilter::Removed, stopToken);
+    // The copies come first, because this waits for a running snapshot, which would block the rewrite.
+    if (const Result<void> erased = m_copies.eraseRemovedAccounts(stopToken); !erased) {
+        if (!stopToken.stop_requested())
+            qCWarning(lcServer, "%s", qUtf8Printable(erased.error().detail));
+        outcome = std::max(outcome, Outcome::Unavailable);
+    }
     return std::max(outcome, eraseRemovedAccounts(m_executor, stopToken));
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/server/auth/accountservice.h"
+#include "app/server/maintenance/managedcopies.h"
 #include "app/server/storage/transactionexecutor.h"
 
 #include <DaybookSync/Clock>
@@ -9,7 +10,8 @@
 namespace daybook::server {
 
 /// Purges idle sessions, expired responses and idempotency records, and redacts the content of deleted
-/// records from stored responses. Also finishes the removal of accounts.
+/// records from stored responses. Also finishes the removal of accounts, and erases them from the
+/// ManagedCopies.
 ///
 /// Works in short transactions with pauses between them, so that other writers are not delayed. Thread-safe.
 /// The destructor stops the job after the current batch.
@@ -18,7 +20,8 @@ class RetentionJob
 public:
     /// Starts a thread that runs the job every \p interval.
     RetentionJob(TransactionExecutor &executor, const Schema &schema, const Authenticator &authenticator,
-                 AccountService &accounts, const Clock &clock, std::chrono::milliseconds interval);
+                 AccountService &accounts, const ManagedCopies &copies, const Clock &clock,
+                 std::chrono::milliseconds interval);
     ~RetentionJob();
     Q_DISABLE_COPY_MOVE(RetentionJob)
 
@@ -43,6 +46,7 @@ private:
     const Schema &m_schema;
     const Authenticator &m_authenticator;
     AccountService &m_accounts;
+    const ManagedCopies &m_copies;
     const Clock &m_clock;
     std::mutex m_mutex;
     std::condition_variable_any m_removalRequested;

@@ -1,11 +1,25 @@
 #include "app/server/maintenance/sqlitefiles.h"
 
+#include <QDir>
+
 #include <cerrno>
 #include <fcntl.h>
 
 namespace daybook::server {
 
 using namespace Qt::StringLiterals;
+
+QString resolvedPath(const QString &path)
+{
+    const QFileInfo file(path);
+    if (file.exists())
+        return file.canonicalFilePath();
+    const QFileInfo target(file.isSymLink() ? file.symLinkTarget() : file.absoluteFilePath());
+    const QDir folder = target.dir();
+    if (!folder.exists())
+        return QDir::cleanPath(target.filePath());
+    return QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()));
+}
 
 QStringList databaseFiles(const QString &path)
 {

@@ -8,6 +8,9 @@
 
 namespace daybook::server {
 
+/// Returns the absolute form of \p path without symbolic links. The file does not have to exist.
+QString resolvedPath(const QString &path);
+
 /// Returns the paths of the SQLite database \p path and of its companion files, whether or not they exist.
 QStringList databaseFiles(const QString &path);
 

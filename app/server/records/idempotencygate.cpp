@@ -273,7 +273,8 @@ void IdempotencyGate::writeCompletedRows()
 
 ServerResponse IdempotencyGate::replay(const RecordOperation &operation, const IdempotencyRecord &record)
 {
-    if (operation.fingerprint != record.fingerprint) {
+    if (operation.fingerprint != record.fingerprint &&
+        !operation.equivalentFingerprints.contains(record.fingerprint)) {
         Problem problem = keyReusedProblem();
         problem.differingFields = differingFields(operation, record);
         return problemResponse(problem);

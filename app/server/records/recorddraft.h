@@ -10,6 +10,9 @@
 
 namespace daybook::server {
 
+/// The `schemaVersion` of a request to `/v1/entries`.
+inline constexpr int entryRequestSchemaVersion = 1;
+
 /// The data with which the server completes a RecordDraft.
 struct DraftContext
 {
@@ -55,6 +58,9 @@ struct RecordDraft
     /// The content of the request. The fingerprint covers only this content, so that a retry is recognized
     /// although it would get another ID and time.
     Fields requested;
+    /// If set, returns other forms of `requested` whose fingerprint the same key may have stored. Runs on a
+    /// database thread.
+    std::function<QList<Fields>(const DraftContext &)> equivalentRequests = {};
     /// Returns the new records, or a 422 problem. Runs on a database thread.
     std::function<Decoded<CompletedDraft>(const DraftContext &)> complete;
     /// Returns the body of a successful response. The fields are empty in a replay for a deleted record.

@@ -11,8 +11,9 @@ struct RecordOperation
     QByteArray id; ///< the idempotency key, without quotes
     Collection collection;
     RecordRequest request;
-    QByteArray fingerprint;              ///< hash of the canonical request
-    Decoded<qint64> expectedVersion = 0; ///< If-Match or its error; unused in a create
+    QByteArray fingerprint;                     ///< hash of the canonical request
+    Decoded<qint64> expectedVersion = 0;        ///< If-Match or its error; unused in a create
+    QByteArrayList equivalentFingerprints = {}; ///< stored fingerprints that also count as this request
 
     /// Returns the fingerprint that the request would have if its content were \p fields.
     QByteArray fingerprintWith(const Fields &fields) const;

@@ -1,10 +1,16 @@
 #include "app/server/storage/erasure.h"
 
 #include "app/server/common/timerthread.h"
+#include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
 #include "sync/internal/logging.h"
 
+#include <QFile>
+
 namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr int maxCheckpointAttempts = 5;
@@ -42,13 +48,57 @@ bool rewriteDatabaseFiles(const QString &path, const std::stop_token &stopToken)
            database.run("VACUUM") && truncateWriteAheadLog(database, stopToken);
 }
 
+/// Deletes the rows of \p actorIds from each table that has them, whatever the schema version.
+void deleteAccountRows(Transaction &transaction, const QSet<qint64> &actorIds)
+{
+    QByteArrayList statements;
+    // The reverse order of creation satisfies the foreign keys.
+    for (Rows tables = transaction.execute(
+             "SELECT printf('DELETE FROM \"%w\" WHERE actor_id = ?', name) FROM sqlite_schema t"
+             " WHERE type = 'table' AND EXISTS (SELECT 1 FROM pragma_table_info(t.name) WHERE name = "
+             "'actor_id')"
+             " ORDER BY t.rowid DESC");
+         tables.next();)
+        statements += tables.bytes(0);
+    for (const qint64 actorId : actorIds) {
+        for (const QByteArray &sql : std::as_const(statements))
+            transaction.execute(sql.constData(), {actorId});
+    }
+}
+
+/// Sets the markers of \p actorIds to \p state, and commits the open transaction of \p database.
+bool commitMarkers(Database &database, const QSet<qint64> &actorIds, const QString &state)
+{
+    Transaction transaction(database, Transaction::Access::Write);
+    for (const qint64 actorId : actorIds)
+        transaction.execute("INSERT OR REPLACE INTO meta VALUES (? || ?, ?)",
+                            {QString(removalMarkerPrefix), actorId, state});
+    return !transaction.hasFailed() && !database.commit().has_value();
+}
+
+/// Returns whether \p path is empty or from version 2.0 or earlier, whose accounts were never upgraded.
+bool predatesAllAccounts(const QString &path)
+{
+    const auto database = Database::open(path, Database::OpenMode::ReadOnly);
+    const std::optional<int> version = database ? (*database)->schemaVersion() : std::nullopt;
+    return version && *version < schemaMigrations().front().version;
+}
+
+bool usesWriteAheadLog(const QString &path)
+{
+    const auto database = Database::open(path, Database::OpenMode::ReadOnly);
+    return database &&
+           (*database)->query("SELECT 1 FROM pragma_journal_mode WHERE journal_mode = 'wal'", {})->next();
+}
+
 } // namespace
 
 void addRemovalMarker(Transaction &transaction, qint64 actorId)
 {
     if (!transaction.hasConcurrentWriters())
-        transaction.execute("INSERT OR REPLACE INTO meta VALUES (? || ?, 'pending')",
-                            {QString(removalMarkerPrefix), actorId});
+        transaction.execute("INSERT OR REPLACE INTO meta SELECT ? || actor_id, 'pending' FROM accounts"
+                            " WHERE actor_id = ? AND instr(account_id, ?) <> 1",
+                            {QString(removalMarkerPrefix), actorId, QString(orphanAccountPrefix)});
 }
 
 TransactionExecutor::Outcome eraseRemovedAccounts(TransactionExecutor &executor,
@@ -80,6 +130,73 @@ TransactionExecutor::Outcome eraseRemovedAccounts(TransactionExecutor &executor,
         for (const QString &marker : std::as_const(markers))
             transaction.execute("UPDATE meta SET value = 'erased' WHERE name = ?", {marker});
     });
+}
+
+Result<AccountInventory> readAccountInventory(const QString &path)
+{
+    TRY_ASSIGN(const auto database, openReadOnly(path, RequiredSchema::CurrentOrOlder));
+    Transaction transaction(*database, Transaction::Access::Read);
+    if (const auto failure = database->beginRead())
+        transaction.fail(*failure);
+    AccountInventory inventory;
+    for (Rows rows =
+             transaction.execute("SELECT actor_id, password_hash = '', last_change FROM accounts"
+                                 " LEFT JOIN account_state USING (actor_id) WHERE instr(account_id, ?) <> 1",
+                                 {QString(orphanAccountPrefix)});
+         rows.next();) {
+        if (rows.flag(1))
+            inventory.removed += rows.integer(0);
+        else
+            inventory.lastChanges.insert(rows.integer(0), rows.integer(2));
+    }
+    // Service::beginEpoch() sets the lowest versions to the current time.
+    if (Rows rows = transaction.execute("SELECT max(coalesce(max(lowest_version), 0), min(created_at) / 1000)"
+                                        " FROM accounts LEFT JOIN account_state USING (actor_id)");
+        rows.next())
+        inventory.epochStart = rows.integer(0);
+    for (Rows rows = transaction.execute("SELECT name, value FROM meta WHERE instr(name, ?) = 1",
+                                         {QString(removalMarkerPrefix)});
+         rows.next();) {
+        const qint64 actorId = rows.text(0).mid(removalMarkerPrefix.size()).toLongLong();
+        if (inventory.lastChanges.contains(actorId))
+            continue;
+        inventory.removed += actorId;
+        if (rows.text(1) == "erased"_L1)
+            inventory.erased += actorId;
+    }
+    if (transaction.hasFailed())
+        return Error{ErrorKind::StoreUnavailable, u"Cannot read the database."_s};
+    return inventory;
+}
+
+bool eraseAccounts(const QString &path, const QSet<qint64> &actorIds, const std::stop_token &stopToken)
+{
+    if (actorIds.isEmpty())
+        return true;
+    // After a crash while the journal mode was changing, only a writable connection can roll the file back.
+    if (QFile::exists(path + "-journal"_L1) && !Database::open(path))
+        return false;
+    const auto inventory = readAccountInventory(path);
+    if (!inventory)
+        return predatesAllAccounts(path);
+    const QSet<qint64> remaining = actorIds - inventory->erased;
+    if (remaining.isEmpty())
+        return true;
+    const bool hadWriteAheadLog = usesWriteAheadLog(path);
+    const auto opened = Database::open(path);
+    if (!opened || (*opened)->beginWrite().has_value())
+        return false;
+    Database &database = **opened;
+    database.setCancelCheck([&stopToken] { return stopToken.stop_requested(); });
+    Transaction transaction(database, Transaction::Access::Write);
+    deleteAccountRows(transaction, remaining);
+    if (transaction.hasFailed() || !commitMarkers(database, remaining, u"pending"_s) ||
+        !rewriteDatabaseFiles(path, stopToken) || database.beginWrite().has_value() ||
+        !commitMarkers(database, remaining, u"erased"_s))
+        return false;
+    if (!hadWriteAheadLog) // A snapshot stays a single file, which is also readable on a read-only disk.
+        database.run("PRAGMA journal_mode = DELETE");
+    return true;
 }
 
 } // namespace daybook::server

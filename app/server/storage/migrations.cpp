@@ -184,6 +184,9 @@ constexpr const char *initialSchema[] = {
     " PRIMARY KEY (actor_id, change_number)) STRICT, WITHOUT ROWID",
 };
 
+// checkSchemaObjects() compares the text of the CREATE statements, so it must be adapted if a migration
+// alters or drops a table.
+//
 // Versions 1 to 8 belong to Daybook 2.0 and earlier, and version 9 was never released.
 constexpr std::array allMigrations = {Migration{10, initialSchema}};
 
@@ -247,6 +250,15 @@ Result<void> checkSchemaVersion(int version, std::span<const Migration> migratio
     return {};
 }
 
+/// Returns whether the object that \p sql creates runs no code in the statements of the server.
+bool isHarmlessAddition(const QByteArray &sql)
+{
+    const bool isTableOrIndex = sql.startsWith("CREATE TABLE ") || sql.startsWith("CREATE INDEX ") ||
+                                sql.startsWith("CREATE UNIQUE INDEX ");
+    // A function call, a generated column and a CHECK constraint all need more parentheses.
+    return sql.startsWith("CREATE VIEW ") || (isTableOrIndex && sql.count('(') == 1);
+}
+
 /// Works like migrate(), but leaves the transaction open after a failure.
 Result<void> runMigration(Database &database, const QString &location, std::span<const Migration> migrations)
 {
@@ -274,12 +286,44 @@ Result<void> runMigration(Database &database, const QString &location, std::span
 
 std::span<const Migration> schemaMigrations() { return allMigrations; }
 
+Result<void> checkSchemaObjects(Database &database, std::span<const Migration> migrations)
+{
+    const int version = database.schemaVersion().value_or(0);
+    QByteArrayList expected;
+    for (const Migration &migration : migrations)
+        for (const char *statement : migration.statements)
+            if (migration.version <= version)
+                expected += statement;
+    const auto rows =
+        database.query("SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY rowid", {});
+    while (rows->next()) {
+        if (!expected.removeOne(rows->bytes(2)) && !isHarmlessAddition(rows->bytes(2)))
+            return Error{ErrorKind::StoreCorrupt,
+                         u"The database has the %1 \"%2\", which daybook-server did not create in this form. "
+                         "Undo that change, or use another file."_s.arg(rows->text(0), rows->text(1))};
+    }
+    if (rows->failure())
+        return Error{ErrorKind::StoreUnavailable, u"Cannot read the schema."_s};
+    for (const QByteArray &statement : std::as_const(expected)) {
+        if (statement.startsWith("CREATE TABLE "))
+            return Error{
+                ErrorKind::StoreCorrupt,
+                u"The table \"%1\" is missing, altered or replaced by a view. Use another file."_s.arg(
+                    QString::fromLatin1(statement.split(' ').value(2)))};
+    }
+    return {};
+}
+
 Result<std::unique_ptr<Database>> openAndMigrate(const QString &location)
 {
     // A writable connection would change the journal mode, or checkpoint the log, of an unsupported file.
     if (!isPostgres(location)) {
-        if (const auto existing = Database::open(location, Database::OpenMode::ReadOnly))
-            TRY(checkSchemaVersion((*existing)->schemaVersion().value_or(0), allMigrations));
+        if (const auto existing = Database::open(location, Database::OpenMode::ReadOnly)) {
+            const int version = (*existing)->schemaVersion().value_or(0);
+            TRY(checkSchemaVersion(version, allMigrations));
+            if (version > 0)
+                TRY(checkSchemaObjects(**existing));
+        }
     }
     TRY_ASSIGN(auto database, Database::open(location));
     TRY(migrate(*database, location));
@@ -310,6 +354,8 @@ Result<std::unique_ptr<Database>> openReadOnly(const QString &location, Required
                      u"The database has schema version %1 instead of %2. Run \"serve\" on it, "
                      "or on a copy, to upgrade it."_s.arg(*version)
                          .arg(latestVersion)};
+    if (!isPostgres(location))
+        TRY(checkSchemaObjects(*database, migrations));
     return database;
 }
 

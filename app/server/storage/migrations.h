@@ -24,11 +24,17 @@ Result<void> migrate(Database &database, const QString &location,
 /// Opens or creates the database at \p location, and calls migrate(). An unsupported file stays unchanged.
 Result<std::unique_ptr<Database>> openAndMigrate(const QString &location);
 
+/// Fails unless the tables of the SQLite \p database are exactly as \p migrations create them, and it has
+/// nothing that makes the server's statements run other code, such as a trigger. Such code may never end.
+/// Accepts additional views, and additional tables and indexes without expressions. Reads only the schema.
+Result<void> checkSchemaObjects(Database &database,
+                                std::span<const Migration> migrations = schemaMigrations());
+
 /// The schema versions that openReadOnly() accepts.
 enum class RequiredSchema { Current, CurrentOrOlder };
 
 /// Opens the database at \p location read-only. Fails unless it has a server schema of the \p required
-/// version.
+/// version. Calls checkSchemaObjects() for SQLite.
 Result<std::unique_ptr<Database>> openReadOnly(const QString &location, RequiredSchema required,
                                                std::span<const Migration> migrations = schemaMigrations());
 

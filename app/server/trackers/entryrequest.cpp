@@ -10,16 +10,57 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Decoded<CompletedDraft> completeDefaultEntry(const EntryFields &entry, Decimal value,
-                                             const DraftContext &context)
+/// The members of a request.
+struct EntryRequest
+{
+    RecordId id;
+    Decimal value;
+    EntryFields entry; ///< has only the time and the note
+
+    /// Returns RecordDraft::requested for this request with the time \p recordedAt.
+    Fields contentWith(const EntryTime &recordedAt) const
+    {
+        Fields fields = EntryFields{.recordedAt = recordedAt, .note = entry.note};
+        fields.set(u"id"_s, id.toString()).set(u"value"_s, value);
+        return fields;
+    }
+};
+
+/// Returns \p time in UTC. A date without a time stays unchanged.
+EntryTime withoutOffset(const EntryTime &time)
+{
+    return time.time() ? EntryTime(OffsetDateTime{time.time()->instant}) : time;
+}
+
+/// Returns the time of \p request, with the offset of the existing entry if that has the same instant.
+EntryTime timeWithFirstOffset(const EntryRequest &request, const DraftContext &context)
+{
+    const EntryTime &requested = request.entry.recordedAt;
+    const std::optional<Record> existing = context.record(request.id);
+    if (!existing)
+        return requested;
+    const EntryTime stored = EntryFields::from(existing->fields).recordedAt;
+    return withoutOffset(stored) == withoutOffset(requested) ? stored : requested;
+}
+
+/// The keys that version 3.0 has stored have a fingerprint with the offset of their first request.
+QList<Fields> requestsWithOffset(const EntryRequest &request, const DraftContext &context)
+{
+    return {request.contentWith(request.entry.recordedAt),
+            request.contentWith(timeWithFirstOffset(request, context))};
+}
+
+Decoded<CompletedDraft> completeDefaultEntry(const EntryRequest &request, const DraftContext &context)
 {
     const auto records = context.records(trackerCollection().name);
     if (!records)
         return tooManyTrackersProblem();
     const TrackerList trackers(*records);
     ReadingBuilder builder(context, trackers, trackers.forId(defaultTracker().id), {});
-    if (const auto added = builder.add(builder.firstField(), value, {}); !added)
+    if (const auto added = builder.add(builder.firstField(), request.value, {}); !added)
         return validationFailed({{u"/value"_s, added.error().detail}});
+    EntryFields entry = request.entry;
+    entry.recordedAt = timeWithFirstOffset(request, context);
     return builder.complete(entry);
 }
 
@@ -33,18 +74,17 @@ QByteArray encodeEntryIds(const RecordResource &entry)
 
 RecordDraft readEntryRequest(ObjectReader &members)
 {
-    members.requireSchemaVersion(1);
-    const RecordId id = members.recordId("clientEntryId");
-    const Decimal value = members.decimal("value");
-    const EntryFields entry{.recordedAt = readEntryTime(members),
-                            .note = members.optionalText("note", maximumNoteCodePoints)};
-    Fields requested = entry;
-    requested.set(u"id"_s, id.toString()).set(u"value"_s, value);
+    members.requireSchemaVersion(entryRequestSchemaVersion);
+    const EntryRequest request{.id = members.recordId("clientEntryId"),
+                               .value = members.decimal("value"),
+                               .entry = {.recordedAt = readEntryTime(members),
+                                         .note = members.optionalText("note", maximumNoteCodePoints)}};
     return {.origin = RecordDraft::Origin::Device,
-            .id = id,
+            .id = request.id,
             .collection = entryCollection(),
-            .requested = requested,
-            .complete = std::bind_front(completeDefaultEntry, entry, value),
+            .requested = request.contentWith(withoutOffset(request.entry.recordedAt)),
+            .equivalentRequests = std::bind_front(requestsWithOffset, request),
+            .complete = std::bind_front(completeDefaultEntry, request),
             .encodeResponse = encodeEntryIds};
 }
 

@@ -4,9 +4,18 @@
 
 #include <QUrl>
 
+#include <limits>
+
 namespace daybook::server {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The `free_at` of a paused webhook, which no dispatcher can therefore lease.
+constexpr qint64 pausedUntil = std::numeric_limits<qint64>::max();
+
+} // namespace
 
 bool WebhookRepository::add(const QString &url, const QString &secret, const QString &username, Instant now)
 {
@@ -30,7 +39,8 @@ bool WebhookRepository::add(const QString &url, const QString &secret, const QSt
 QStringList WebhookRepository::list() const
 {
     Rows rows =
-        m_transaction.execute("SELECT webhook_id, url, username, status, failures, coalesce(events, 0)"
+        m_transaction.execute("SELECT webhook_id, url, username, status, failures, coalesce(events, 0),"
+                              " free_at"
                               " FROM webhooks LEFT JOIN accounts USING (actor_id)"
                               " LEFT JOIN (SELECT webhook_id, count(*) AS events FROM outbox"
                               " GROUP BY webhook_id) AS pending USING (webhook_id)"
@@ -39,8 +49,11 @@ QStringList WebhookRepository::list() const
     while (rows.next()) {
         const QString url = QUrl(rows.text(1)).toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);
         const QString scope = rows.isNull(2) ? u"all accounts"_s : u"account "_s + rows.text(2);
-        const bool isFailing = rows.text(3) == "active"_L1 && rows.integer(4) > 0;
-        const QString state = isFailing ? u"failing"_s : rows.text(3);
+        QString state = rows.text(3);
+        if (rows.integer(6) == pausedUntil)
+            state = u"paused"_s;
+        else if (state == "active"_L1 && rows.integer(4) > 0)
+            state = u"failing"_s;
         const QString events = rows.text(5) + (rows.integer(5) == 1 ? " event"_L1 : " events"_L1);
         lines.append(u"%1  %2  %3, %4, %5 pending"_s.arg(rows.text(0), url, scope, state, events));
     }
@@ -59,6 +72,21 @@ bool WebhookRepository::remove(qint64 number)
     if (isRemoved)
         m_transaction.execute("UPDATE outbox SET due_at = 0 WHERE webhook_id = ? AND due_at > 0", {number});
     return isRemoved;
+}
+
+bool WebhookRepository::pauseAll()
+{
+    return m_transaction
+        .execute("UPDATE webhooks SET free_at = ?, lease = lease + 1 WHERE status = 'active'", {pausedUntil})
+        .hasAffectedRows();
+}
+
+bool WebhookRepository::resume(qint64 number)
+{
+    return m_transaction
+        .execute("UPDATE webhooks SET free_at = 0, lease = lease + 1 WHERE webhook_id = ? AND free_at = ?",
+                 {number, pausedUntil})
+        .hasAffectedRows();
 }
 
 Result<void> checkWebhookUrl(const QString &url, bool allowPrivate)

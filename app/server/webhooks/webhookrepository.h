@@ -7,7 +7,7 @@
 
 namespace daybook::server {
 
-/// Adds, lists and removes webhooks.
+/// Adds, lists, pauses and removes webhooks.
 class WebhookRepository
 {
 public:
@@ -21,6 +21,10 @@ public:
     /// Marks the webhook \p number as removed; a dispatcher later discards its pending events. Returns false
     /// if the webhook does not exist.
     bool remove(qint64 number);
+    /// Stops all deliveries until resume(). Events are still queued. Returns false if no webhook is active.
+    bool pauseAll();
+    /// Returns false if the webhook \p number is not paused.
+    bool resume(qint64 number);
 
 private:
     Transaction &m_transaction;

@@ -41,8 +41,8 @@ RevocationRules revocationRules(CredentialEvent event)
     case NewResetLink:      return {none,   none, none,     none,      none,   all,  none};
     case AccountRevocation:
     case AccountRemoval:    return {all,    all,  all,      all,       all,    all,  none};
-    case ServerRevocation:
-    case Restore:           return {all,    all,  all,      all,       all,    all,  all};
+    case ServerRevocation:  return {all,    all,  all,      all,       all,    all,  all};
+    case Restore:           return {all,    all,  all,      askAll,    all,    all,  all};
     }
     // clang-format on
     return {};

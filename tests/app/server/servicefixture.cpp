@@ -120,7 +120,7 @@ std::future<ServerResponse> sendAsync(Service &service, const ServerRequest &req
 
 ServerRequest jsonRequest(const QByteArray &method, const QByteArray &target, const QByteArray &body)
 {
-    ServerRequest request{method, target, {}, body, QStringLiteral("127.0.0.1")};
+    ServerRequest request{method, target, {}, body, QStringLiteral("127.0.0.1"), true};
     if (!body.isEmpty())
         request.headers.emplaceBack("Content-Type", "application/json");
     return request;

@@ -85,6 +85,7 @@ private Q_SLOTS:
         addRow("session revoke --username ann --all", 2, "200 200 200");
         addRow("session list --username carl", 1, "200 200 200");
         addRow("backup BACKUP;restore BACKUP", 0, "401 401 401");
+        addRow("restored", 0, "401 401 401");
     }
 
     void changesAccess()

@@ -135,7 +135,8 @@ private Q_SLOTS:
             m_target.startsWith(u'/')
                 ? u"CREATE TRIGGER t AFTER INSERT ON accounts BEGIN UPDATE accounts SET disabled = 1; END"_s
                 : u"CREATE RULE r AS ON INSERT TO accounts DO ALSO UPDATE accounts SET disabled = 1"_s);
-        QVERIFY(copy().contains("accounts of the target differs"_L1));
+        QVERIFY(copy().contains(m_target.startsWith(u'/') ? "has the trigger"_L1
+                                                          : "accounts of the target differs"_L1));
         QCOMPARE(m_fixture->querySql(u"SELECT count(*) FROM accounts"_s), u"0"_s);
     }
 

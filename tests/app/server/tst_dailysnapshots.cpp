@@ -218,7 +218,58 @@ private Q_SLOTS:
         QCOMPARE(m_service->entries(), u"ann 1 1000; bob 1 2000"_s);
     }
 
+    void hintNamesSnapshotWithLatestChanges()
+    {
+        QVERIFY(updateOnDay(13) && updateOnDay(30)); // The clock is ahead for one start.
+        m_service->runSteps({update("k2", "\"1\"", "5").expect(200, "\"2\"", "false")});
+        QVERIFY(updateOnDay(14));
+        QVERIFY(hintAfterLossOnDay(14).contains(pathFor(14)));
+        QVERIFY(hintAfterLossOnDay(31).contains(pathFor(14)));
+        QVERIFY(overwriteFile(pathFor(31), "damaged"));
+        QVERIFY(hintAfterLossOnDay(31).contains(pathFor(14)));
+    }
+
+    void hintIgnoresClockThatWasBehind()
+    {
+        QVERIFY(updateOnDay(13));
+        m_service->runSteps({remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
+        QVERIFY(updateOnDay(1));
+        QVERIFY(hintAfterLossOnDay(14).contains(pathFor(1)));
+    }
+
+    /// The snapshot from before the restore has more changes, and a date in the future.
+    void hintPrefersSnapshotAfterRestore()
+    {
+        QVERIFY(updateOnDay(30));
+        m_service->stop();
+        QVERIFY(overwriteFile(m_service->databasePath(), m_seed.database));
+        m_service->start();
+        m_service->clock.advance(1min);
+        QVERIFY(m_service->service().beginEpoch());
+        QCOMPARE(m_service->send(m_service->request(create("k2", "3", entryTwo))).status, 201);
+        QVERIFY(updateOnDay(14));
+        for (const int day : {1, 15, 31})
+            QVERIFY(hintAfterLossOnDay(day).contains(pathFor(14)));
+    }
+
+    void noHintAfterAllAccountsAreRemoved()
+    {
+        QVERIFY(updateOnDay(13));
+        QVERIFY(m_service->service().removeAccount(u"ann"_s) && m_service->service().removeAccount(u"bob"_s));
+        QCOMPARE(DailySnapshots(m_service->options, m_options, m_service->clock, m_metrics).restoreHint(),
+                 QString());
+    }
+
 private:
+    /// Replaces the database with one without entries, and returns the hint on \p day of January 2026.
+    QString hintAfterLossOnDay(int day)
+    {
+        m_service->stop();
+        overwriteFile(m_service->databasePath(), m_seed.database);
+        m_service->clock.setNow(m_firstDay + std::chrono::days(day - 13));
+        return DailySnapshots(m_service->options, m_options, m_service->clock, m_metrics).restoreHint();
+    }
+
     /// Sets the clock to \p day of January 2026, and calls DailySnapshots::update().
     bool updateOnDay(int day)
     {

@@ -95,6 +95,57 @@ private Q_SLOTS:
         QVERIFY(filesIn(*m_folder) == before);
     }
 
+    void refusesFileThatRunsCode_data()
+    {
+        const QByteArray endless =
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i FROM n) SELECT count(*) FROM n";
+        QTest::addColumn<QByteArrayList>("statements");
+        QTest::addColumn<QByteArray>("name");
+        const auto addRow = [](const char *row, const char *name, const QByteArrayList &statements) {
+            QTest::newRow(row) << statements << QByteArray(name);
+        };
+        addRow("view", "\"records\"", {"DROP TABLE records", "CREATE VIEW records AS " + endless});
+        addRow("trigger", "\"delay\"",
+               {"CREATE TRIGGER delay AFTER UPDATE ON meta BEGIN " + endless + "; END"});
+        addRow("generated column", "\"meta\"", {"ALTER TABLE meta ADD size INTEGER AS (length(value))"});
+        addRow("expression index", "\"sizes\"", {"CREATE INDEX sizes ON meta (length(value))"});
+        addRow("virtual table", "\"words\"", {"CREATE VIRTUAL TABLE words USING fts5(word)"});
+    }
+
+    void refusesFileThatRunsCode()
+    {
+        QFETCH(const QByteArrayList, statements);
+        QFETCH(const QByteArray, name);
+        for (const QByteArray &sql : statements)
+            QVERIFY(Database::open(m_backup).value()->run(sql.constData()));
+        const QByteArray before = fileContents(m_database) + fileContents(m_backup);
+        const QString database = m_database;
+        const auto isRefused = [&](const QStringList &command) {
+            return runQuietly(command) == 1 && m_errorOutput.contains(name);
+        };
+        QVERIFY2(isRefused({u"restore"_s, m_backup}), m_errorOutput);
+        QVERIFY2(isRefused({u"copy"_s, "sqlite://"_L1 + m_backup}), m_errorOutput);
+        m_database = m_backup;
+        const QString target = m_folder->filePath(u"target"_s);
+        for (const QStringList &command : {QStringList{u"serve"_s, u"--listen"_s, u"127.0.0.1:0"_s},
+                                           {u"check"_s},
+                                           {u"restored"_s},
+                                           {u"backup"_s, target},
+                                           {u"copy"_s, "sqlite://"_L1 + target}})
+            QVERIFY2(isRefused(command), m_errorOutput);
+        QVERIFY(fileContents(database) + fileContents(m_backup) == before);
+    }
+
+    void acceptsAdditionsOfOperator()
+    {
+        for (const char *sql :
+             {"CREATE VIEW report AS SELECT count(*) FROM records", "CREATE TABLE notes (text)",
+              "CREATE INDEX by_time ON records (updated_at)", "ANALYZE"})
+            QVERIFY(Database::open(m_backup).value()->run(sql));
+        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
+        QCOMPARE(m_server->run({u"check"_s}), 0);
+    }
+
     void restoreRefusesWhileServerRuns()
     {
         QVERIFY(m_server->start());
@@ -146,11 +197,11 @@ private Q_SLOTS:
             return runQuietly({u"restore"_s, m_backup}) == 0 && m_output.contains(text);
         };
         QVERIFY(
-            restorePrints("  ana: 2, including 1 from sensors or phones\n"
-                          "  bob: 0, including 0 from sensors or phones (the account is not in the backup)"));
+            restorePrints("and scripts, by account:\n  ana: 1\nDiscarded changes to records, by account:\n"
+                          "  ana: 1\n  bob: 0 (the account is not in the backup)"));
         QVERIFY(restorePrints("No changes to records were discarded"));
         QCOMPARE(runQuietly(u"account remove --yes --username ana"_s.split(u' ')), 0);
-        QVERIFY(restorePrints("The account ana exists again"));
+        QVERIFY(restorePrints("and stay deleted: 1"));
         QVERIFY(overwriteFile(m_database, "damaged"));
         QVERIFY(restorePrints("unreadable"));
     }

@@ -73,6 +73,7 @@ private Q_SLOTS:
             {QStringLiteral("webhook add https://a.example/b"), Command::AddWebhook},
             {QStringLiteral("webhook add https://a.example/b --username ann"), Command::AddWebhook},
             {QStringLiteral("webhook list"), Command::ListWebhooks},
+            {QStringLiteral("webhook resume 3"), Command::ResumeWebhook},
             {QStringLiteral("webhook remove 3"), Command::RemoveWebhook},
             {QStringLiteral("purge"), Command::Purge},
             {QStringLiteral("check"), Command::Check},
@@ -388,7 +389,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("command");
         for (const char *command :
              {"serve", "account add", "account passwd", "account remove", "webhook add", "webhook list",
-              "webhook remove", "purge", "check", "copy", "backup", "restore", "restored"})
+              "webhook resume", "webhook remove", "purge", "check", "copy", "backup", "restore", "restored"})
             QTest::newRow(command) << QString::fromLatin1(command);
     }
 

@@ -1,3 +1,4 @@
+#include "app/server/http/clientaddress.h"
 #include "app/server/storage/database.h"
 #include "tests/app/server/rawclient.h"
 #include "tests/app/server/selfsignedcertificate.h"
@@ -326,6 +327,36 @@ private Q_SLOTS:
         QCOMPARE(server.terminate(), 0);
     }
 
+    void metricsAreOnlyForThisMachine()
+    {
+        QTemporaryDir folder;
+        ServerProcess server(folder.filePath(QStringLiteral("server.sqlite")),
+                             {QStringLiteral("--trusted-proxy"), QStringLiteral("127.0.0.1")});
+        QVERIFY(server.start());
+        QCOMPARE(statusOf(server.url(), "/metrics"), 200);
+        RawClient proxy(server.url());
+        for (const char *header :
+             {"X-Forwarded-For: 192.0.2.1", "x-forwarded-for: 127.0.0.1", "X-Forwarded-Proto: https",
+              "Forwarded: for=192.0.2.1", "X-Real-IP: 192.0.2.1", "Via: 1.1 proxy"}) {
+            proxy.send(get("/metrics", QByteArray(header) + "\r\n"));
+            QVERIFY2(proxy.receive().status == 404, header);
+        }
+        proxy.send("GET /metrics HTTP/1.0\r\n\r\n");
+        QCOMPARE(proxy.receive().status, 404);
+    }
+
+    void recognizesConnectionFromThisMachine()
+    {
+        QVERIFY(isSameMachine("127.0.0.1", "127.0.0.2"));
+        QVERIFY(isSameMachine("::1", "::1"));
+        QVERIFY(isSameMachine("::ffff:127.0.0.1", "::ffff:127.0.0.2"));
+        QVERIFY(isSameMachine("192.0.2.1", "192.0.2.1"));
+        QVERIFY(!isSameMachine("192.0.2.2", "192.0.2.1"));
+        QVERIFY(!isSameMachine("::ffff:192.0.2.2", "::ffff:192.0.2.1"));
+        QVERIFY(!isSameMachine("2001:db8::2", "2001:db8::1"));
+        QVERIFY(!isSameMachine("", ""));
+    }
+
     void adminListenerServesOnlyMonitoring()
     {
         QTemporaryDir folder;
@@ -469,6 +500,8 @@ private Q_SLOTS:
         QCOMPARE(maintain("restored", path).status, 0);
         QCOMPARE(maintain("check", path).output, "No problems were found.\n");
         client.send(get(entryPath, headers));
+        QCOMPARE(client.receive().status, 401);
+        client.send(get(entryPath, authHeaders(server.url(), "correct horse")));
         QCOMPARE(client.receive().status, 200);
         const QString missingPath = folder.filePath(QStringLiteral("other.sqlite"));
         QCOMPARE(maintain("check", missingPath).status, 1);

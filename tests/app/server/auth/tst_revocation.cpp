@@ -68,7 +68,7 @@ private Q_SLOTS:
         addRow("removal by operator",  "all    all   all    all all     all   -");
         addRow("deletion by user",     "all    all   all    all all     all   -");
         addRow("server revocation",    "all    all   all    all all     all   all", true);
-        addRow("restore",              "all    all   all    all all     all   all", true);
+        addRow("restore",              "all    all   all    -   all     all   all", true);
         // clang-format on
     }
 
@@ -92,7 +92,7 @@ private Q_SLOTS:
         cells += redeem(m_annResetCode, ann) ? u"-"_s : u"all"_s;
         cells += redeem(m_invitationCode, u"cem"_s) ? u"-"_s : u"all"_s;
         QCOMPARE(cells.join(u' '), revoked);
-        QCOMPARE(checkRevoked(m_bob), QList<bool>(own.size(), affectsBob));
+        QCOMPARE(checkRevoked(m_bob), affectsBob ? own : QList<bool>(own.size(), false));
         QCOMPARE(redeem(m_bobResetCode, bob), !affectsBob);
     }
 
@@ -279,7 +279,7 @@ private:
         } else if (event == "server revocation") {
             QCOMPARE(accounts().revokeAllCredentials().value(), 18);
         } else if (event == "restore") { // tst_accountcommands runs the command, which needs SQLite.
-            QVERIFY(accounts().revokeRestoredCredentials());
+            QCOMPARE(m_fixture->service().recordRestore().value().addOnlyTokens.size(), 3);
         } else {
             QFAIL("The event is unknown.");
         }

@@ -71,6 +71,57 @@ private Q_SLOTS:
         QCOMPARE(problemCode(post("fourth", body)), u"ENTRY_DELETED"_s);
     }
 
+    void sameInstantIsSameRequest_data() { oneIdGivesOneEntry_data(); }
+
+    void sameInstantIsSameRequest()
+    {
+        QFETCH(const int, days);
+        const QByteArray first = post("k", entryAt("2026-01-13T02:10:00+02:00")).body;
+        m_fixture->clock.advance(std::chrono::days(days));
+        QVERIFY(m_fixture->service().purge());
+        m_ann = signIn(*m_fixture, u"ann"_s, u"a long secret"_s);
+
+        for (const char *time : {"2026-01-13T00:10:00Z", "2026-01-12T19:10:00-05:00"}) {
+            const ServerResponse retry = post("k", entryAt(time));
+            QTEST(retry.status, "status");
+            QCOMPARE(retry.body, first);
+        }
+        QCOMPARE(post("second", entryAt("2026-01-12T19:10:00-05:00")).status, 200);
+        QCOMPARE(post("k", entryAt("2026-01-13T02:10:00Z")).status, 409);
+        QCOMPARE(problemCode(post("third", entryAt("2026-01-13T02:10:00Z"))), u"CLIENT_ENTRY_ID_TAKEN"_s);
+        QCOMPARE(problemCode(post("fourth", entryAt("2026-01-13"))), u"CLIENT_ENTRY_ID_TAKEN"_s);
+        QCOMPARE(storedEntries(*m_fixture).size(), 1);
+        QCOMPARE(storedEntries(*m_fixture).first().recordedAt.toString(), u"2026-01-13T02:10:00+02:00"_s);
+
+        QCOMPARE(m_fixture->send(makeRequest(remove("d", "\"1\""), m_ann)).status, 204);
+        QCOMPARE(post("second", entryAt("2026-01-13T00:10:00Z")).status, 200);
+    }
+
+    void keyOfVersion3StaysValid()
+    {
+        const QByteArray body = simpleEntryJson(entryOne);
+        QCOMPARE(post("k", body).status, 201);
+        // The fingerprint that daybook-server 3.0 stores for this request.
+        const QByteArray fingerprint =
+            QByteArray::fromHex("e69f1a0cd847d0e8872fa0c381444462b4bdffc4d5c22c4cbf19eb436495d505");
+        QVERIFY(
+            Database::open(m_fixture->options.databaseLocation)
+                .value()
+                ->query("UPDATE idempotency_records SET fingerprint = ?", std::array{SqlValue(fingerprint)})
+                ->hasAffectedRows());
+        QCOMPARE(post("k", entryAt("2026-01-13T00:10:00Z")).status, 201);
+        QCOMPARE(post("k", entryAt("2026-01-13T03:10:00+03:00")).status, 201);
+        QCOMPARE(post("k", simpleEntryJson(entryOne, "7")).status, 409);
+        QCOMPARE(m_fixture->send(makeRequest(remove("d", "\"1\""), m_ann)).status, 204);
+        QCOMPARE(post("k", body).status, 201);
+    }
+
+    void configListsSchemaOfThisRoute()
+    {
+        QVERIFY(
+            m_fixture->send(jsonRequest("GET", "/v1/config", {})).body.contains(R"("schemaVersions":[1,2])"));
+    }
+
     void usesEditedDefinition_data()
     {
         QTest::addColumn<TrackerField>("field");
@@ -92,6 +143,11 @@ private Q_SLOTS:
     }
 
 private:
+    static QByteArray entryAt(const char *time)
+    {
+        return simpleEntryJson(entryOne).replace("2026-01-13T09:10:00+09:00", time);
+    }
+
     ServerResponse post(const QByteArray &key, const QByteArray &body)
     {
         ServerRequest request = jsonRequest("POST", "/v1/entries", body);

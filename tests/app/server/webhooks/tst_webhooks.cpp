@@ -124,6 +124,27 @@ private Q_SLOTS:
         QCOMPARE(receivedEvents(receiver), QStringList(u"record.created 1768291200"_s));
     }
 
+    /// The operator may have removed the webhook after the backup.
+    void restorePausesDeliveryUntilResumed()
+    {
+        ScriptedServer receiver({ScriptedResponse{noContent}});
+        ScriptedServer laterReceiver({ScriptedResponse{noContent}});
+        QVERIFY(service().addWebhook(webhookUrl(receiver), {}));
+        QVERIFY(!service().resumeWebhook(1));
+        QCOMPARE(service().recordRestore().value().webhooks.size(), 1);
+        QVERIFY(service().addWebhook(webhookUrl(laterReceiver), {}));
+        service().startWebhookDelivery();
+        m_fixture->send(makeRequest(create("k1", "1"), signIn(*m_fixture, u"ann"_s, u"a long secret"_s)));
+        WAIT_COMPARE(pendingEvents(), 1);
+        QCOMPARE(laterReceiver.requests().size(), 1);
+        QCOMPARE(receiver.requests().size(), 0);
+        QVERIFY(firstWebhookStatus().endsWith("paused, 1 event pending"_L1));
+
+        QVERIFY(service().resumeWebhook(1));
+        WAIT_COMPARE(pendingEvents(), 0);
+        QCOMPARE(receiver.requests().size(), 1);
+    }
+
     void filtersByAccount()
     {
         ScriptedServer annReceiver({ScriptedResponse{noContent}});

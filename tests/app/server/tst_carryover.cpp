@@ -1,0 +1,289 @@
+#include "app/server/auth/accountservice.h"
+#include "app/server/backup.h"
+#include "app/server/trackers/daybookendpoints.h"
+#include "sync/internal/protocol/sessionmessages.h"
+#include "tests/app/server/phonehelpers.h"
+#include "tests/app/server/twouserservice.h"
+#include "tests/support/files.h"
+#include "tests/support/serverprocess.h"
+#include "tests/support/testing.h"
+
+#include <QDir>
+
+namespace daybook::server::tst_carryover {
+
+using namespace Qt::StringLiterals;
+
+/// Tests the changes that outlast a restore. Each test starts with a backup in which Ann has a sensor and its
+/// first reading, and Bob has nothing.
+class TestCarryOver : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { m_seed = SeedDatabase::build(); }
+
+    void init()
+    {
+        m_fixture.emplace(m_seed.database);
+        addDaybookEndpoints(m_fixture->options);
+        m_fixture->start();
+        m_ann = m_seed.accounts[Ann];
+        m_sensor = addSensor(m_ann, u"scale"_s);
+        QCOMPARE(postReading(m_sensor, "first", "Weight"), 201);
+        m_backup = m_fixture->databasePath() + ".backup"_L1;
+        QVERIFY(backUpTo(m_backup));
+    }
+
+    void cleanup()
+    {
+        QCOMPARE(m_fixture->service().checkIntegrity().value(), QStringList());
+        m_fixture.reset();
+    }
+
+    void keepsEachReadingOnce()
+    {
+        QCOMPARE(postReading(m_sensor, "second", "Weight"), 201);
+        QCOMPARE(postReading(m_sensor, "third", "Power"), 201);
+        const QStringList expected = entries();
+        QCOMPARE(expected.size(), 3);
+        for (int restoreCount = 0; restoreCount < 2; ++restoreCount) {
+            QVERIFY(restore());
+            QCOMPARE(postReading(m_sensor, "second", "Weight"), 201);
+            QCOMPARE(postReading(m_sensor, "third", "Power"), 201);
+            QCOMPARE(entries(), expected);
+        }
+        QCOMPARE(postReading(m_sensor, "fourth", "Power"), 201);
+        QCOMPARE(storedEntries(*m_fixture).at(3).trackerId, storedEntries(*m_fixture).at(2).trackerId);
+        const QByteArray feed =
+            m_fixture->send(authenticated(jsonRequest("GET", "/v1/changes", {}), signInAs("ann"))).body;
+        QCOMPARE(feed.count("\"values\""), 4);
+    }
+
+    void keepsTrackerOfReadingButNotEntriesOfDevice()
+    {
+        QCOMPARE(storeTracker(*m_fixture, m_ann, testtrackers::simple("Water")), 201);
+        QCOMPARE(postReading(m_sensor, "second", "Water"), 201);
+        const QStringList expected = entries();
+        QCOMPARE(m_fixture->send(makeRequest(create("k", "5"), m_ann)).status, 201);
+        QVERIFY(restore());
+        QCOMPARE(entries(), expected);
+        QVERIFY(expected.last().startsWith("Water "_L1));
+    }
+
+    void keepsEntryOfScript()
+    {
+        const auto post = [this](const TestAccount &account) {
+            return m_fixture
+                ->send(keyedRequest(account, "k", "POST", "/v1/entries", simpleEntryJson(entryOne)))
+                .status;
+        };
+        QCOMPARE(post(m_ann), 201);
+        const QStringList expected = entries();
+        QVERIFY(restore());
+        QCOMPARE(entries(), expected);
+        QCOMPARE(post(signInAs("ann")), 201);
+        QCOMPARE(entries(), expected);
+    }
+
+    void keepsChangesOfPhone()
+    {
+        QCOMPARE(storeTracker(*m_fixture, m_ann, testtrackers::simple("Water")), 201);
+        TestAccount phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann));
+        const QByteArray third = "33333333-3333-4333-8333-333333333333";
+        const auto send = [&](const QByteArray &method, const QByteArray &id, const QByteArray &value = {}) {
+            const QByteArray target =
+                "/v1/phone/entries" + (method == "POST" ? QByteArray() : QByteArray('/' + id));
+            const QByteArray body =
+                value.isEmpty() ? QByteArray() : phoneEntryJson(id, "Water value " + value);
+            return m_fixture->send(keyedRequest(phone, method + id, method, target, body)).status;
+        };
+        QCOMPARE(send("POST", entryOne, "1"), 201);
+        QCOMPARE(send("POST", entryTwo, "2"), 201);
+        QVERIFY(QFile::remove(m_backup) && backUpTo(m_backup));
+        QCOMPARE(send("PUT", entryOne, "10"), 200);
+        QCOMPARE(send("DELETE", entryTwo), 204);
+        QCOMPARE(send("POST", third, "3"), 201);
+        const QStringList expected = entries();
+        QCOMPARE(expected.size(), 3);
+
+        QVERIFY(restore());
+        QCOMPARE(entries(), expected);
+        QCOMPARE(send("POST", third, "3"), 401);
+        phone = pairPhone(*m_fixture, createPairing(*m_fixture, signInAs("ann")));
+        QCOMPARE(send("POST", third, "3"), 201);
+        QCOMPARE(entries(), expected);
+    }
+
+    void bringsBackReadingThatDeviceHasDeleted()
+    {
+        const QStringList expected = entries();
+        for (const auto &[username, record] : m_fixture->records()) {
+            if (record.collection.name == entryCollection().name)
+                QCOMPARE(m_fixture
+                             ->send(makeRequest(
+                                 remove("d", "\"1\"", record.resource.id.toString().toLatin1()), m_ann))
+                             .status,
+                         204);
+        }
+        QCOMPARE(entries(), QStringList());
+        QVERIFY(restore());
+        QCOMPARE(entries(), expected);
+    }
+
+    /// The new account has the username of an account that is in the backup.
+    void keepsNewAccountWithReadings()
+    {
+        QVERIFY(m_fixture->service().removeAccount(u"bob"_s));
+        const TestAccount bob = signUp(*m_fixture, u"bob"_s);
+        const TestAccount sensor = addSensor(bob, u"meter"_s);
+        QCOMPARE(postReading(sensor, "first", "Power"), 201);
+        QVERIFY(restore());
+        QCOMPARE(signInAs("bob").accountId, bob.accountId);
+        QCOMPARE(postReading(sensor, "first", "Power"), 201);
+        QCOMPARE(m_fixture->querySql(u"SELECT username FROM records JOIN accounts USING (actor_id)"
+                                     " WHERE collection = 'entries' ORDER BY username"_s),
+                 u"ann; bob"_s);
+    }
+
+    void keepsPasswordsAndDisabledAccounts()
+    {
+        QVERIFY(m_fixture->service().changePassword(u"ann"_s, u"another secret"_s));
+        QVERIFY(m_fixture->service().accounts().setDisabled(u"bob"_s, true));
+        QVERIFY(restore());
+        QCOMPARE(signInStatus("ann", "a long secret"), 401);
+        QCOMPARE(signInStatus("ann", "another secret"), 201);
+        QCOMPARE(signInStatus("bob", "a long secret"), 403);
+    }
+
+    void keepsCurrentAddOnlyTokens()
+    {
+        QVERIFY(m_fixture->service().accounts().revokeAllCredentials(u"ann"_s));
+        const TestAccount replacement = addSensor(signInAs("ann"), u"new scale"_s);
+        const QList<StoredCredential> listed = restore().value().access.addOnlyTokens;
+        QCOMPARE(listed.size(), 1);
+        QCOMPARE(listed.first().name, u"new scale"_s);
+        QCOMPARE(postReading(m_sensor, "second", "Weight"), 401);
+        QCOMPARE(postReading(replacement, "second", "Weight"), 201);
+    }
+
+    void skipsDamagedRecord()
+    {
+        QCOMPARE(postReading(m_sensor, "second", "Weight"), 201);
+        const QStringList expected = entries();
+        QCOMPARE(postReading(m_sensor, "third", "Weight"), 201);
+        m_fixture->executeSql(u"UPDATE records SET fields = '{' WHERE change_number ="
+                              " (SELECT max(change_number) FROM records)"_s);
+        QVERIFY(restore().value().laterChanges.value().join(u'\n').contains("Discarded"_L1));
+        QCOMPARE(entries(), expected);
+    }
+
+    void deletedAccountStaysDeleted_data()
+    {
+        QTest::addColumn<QString>("situation");
+        for (const char *situation : {"readable", "removal interrupted", "database lost", "other tool"})
+            QTest::newRow(situation) << QString::fromLatin1(situation);
+    }
+
+    void deletedAccountStaysDeleted()
+    {
+        QFETCH(const QString, situation);
+        const QString database = m_fixture->databasePath();
+        const QDir folder = QFileInfo(database).dir();
+        if (situation != "readable"_L1)
+            QVERIFY(folder.mkdir(u"snapshots"_s) &&
+                    backUpTo(folder.filePath(u"snapshots/server-2026-01-13.sqlite"_s)));
+        if (situation == "removal interrupted"_L1)
+            m_fixture->executeSql(u"UPDATE accounts SET password_hash = '' WHERE username = 'ann'"_s);
+        else
+            QVERIFY(m_fixture->service().removeAccount(u"ann"_s));
+        m_fixture->stop();
+        if (situation == "database lost"_L1)
+            QVERIFY(QFile::remove(database));
+        if (situation == "other tool"_L1) {
+            QVERIFY(overwriteFile(database, fileContents(m_backup)));
+            QCOMPARE(ServerProcess(database).run({u"restored"_s}), 0);
+            m_fixture->start();
+        } else {
+            QCOMPARE(restore().value().erasedAccountCount, 1);
+        }
+        QCOMPARE(signInStatus("ann", "a long secret"), 401);
+        QCOMPARE(signInStatus("bob", "a long secret"), 201);
+        QVERIFY(QFile::remove(m_backup));
+        QCOMPARE(QProcess::execute(u"grep"_s, {u"-rlF"_s, u"Weight"_s, folder.path()}), 1);
+    }
+
+    void restoredListsTokensAndPausesWebhooks()
+    {
+        QVERIFY(m_fixture->service().addWebhook(u"https://127.0.0.1/hook"_s, {}));
+        const ServerProcess server(m_fixture->databasePath());
+        QByteArray output;
+        QCOMPARE(server.run({u"restored"_s}, {}, &output), 0);
+        QVERIFY2(output.contains("scale") && output.contains("/hook  all accounts, paused"), output);
+        QCOMPARE(postReading(m_sensor, "second", "Weight"), 201);
+        QCOMPARE(server.run({u"webhook"_s, u"resume"_s, u"1"_s}), 0);
+        QVERIFY(
+            m_fixture->service().webhookSummaries().value().first().endsWith("active, 1 event pending"_L1));
+    }
+
+private:
+    bool backUpTo(const QString &path) const
+    {
+        return backUpDatabase(m_fixture->options, path, [] { return false; }).has_value();
+    }
+
+    Result<RestoreReport> restore()
+    {
+        m_fixture->stop();
+        auto report = restoreDatabase(m_fixture->options, m_backup, m_fixture->clock, [] { return false; });
+        m_fixture->start();
+        return report;
+    }
+
+    TestAccount signInAs(const char *username)
+    {
+        return signIn(*m_fixture, QString::fromLatin1(username), u"a long secret"_s);
+    }
+
+    int signInStatus(const char *username, const char *password)
+    {
+        const QByteArray body =
+            encodeSignIn({QString::fromLatin1(username), QString::fromLatin1(password), {}});
+        return m_fixture->send(jsonRequest("POST", "/v1/sessions", body)).status;
+    }
+
+    TestAccount addSensor(const TestAccount &device, const QString &name)
+    {
+        const ServerRequest request = jsonRequest("POST", "/v1/tokens", encodeApiTokenRequest({name}));
+        const ServerResponse response = m_fixture->send(authenticated(request, device));
+        return {device.accountId, decodeNewApiToken(response.body).value().secret.toLatin1(), {}};
+    }
+
+    int postReading(const TestAccount &sensor, const QByteArray &key, const QByteArray &tracker)
+    {
+        const QByteArray body =
+            "{\"tracker\":\"" + tracker + "\",\"value\":" + QByteArray::number(key.size()) + '}';
+        return m_fixture->send(keyedRequest(sensor, key, "POST", "/v1/readings", body)).status;
+    }
+
+    /// Returns the tracker and the values of each entry, in the order of their changes.
+    QStringList entries() const
+    {
+        QStringList descriptions;
+        for (const QList<EntryFields> stored = storedEntries(*m_fixture); const EntryFields &entry : stored)
+            descriptions += describeEntry(*m_fixture, entry);
+        return descriptions;
+    }
+
+    SeedDatabase m_seed;
+    std::optional<ServiceFixture> m_fixture;
+    TestAccount m_ann;
+    TestAccount m_sensor;
+    QString m_backup;
+};
+
+DAYBOOK_TEST(TestCarryOver)
+
+} // namespace daybook::server::tst_carryover
+
+#include "tst_carryover.moc"
