@@ -22,7 +22,6 @@ add_library(daybook_server_core STATIC
   auth/authenticator.cpp auth/authenticator.h
   auth/credentialrepository.cpp auth/credentialrepository.h
   auth/invitationrepository.cpp auth/invitationrepository.h
-  auth/lostaccounts.cpp auth/lostaccounts.h
   auth/passwordworker.cpp auth/passwordworker.h
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h
@@ -53,6 +52,7 @@ add_library(daybook_server_core STATIC
   storage/database.cpp storage/database.h
   storage/erasure.cpp storage/erasure.h
   storage/fairqueue.h
+  storage/lostaccounts.cpp storage/lostaccounts.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h

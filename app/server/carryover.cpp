@@ -1,6 +1,7 @@
 #include "app/server/carryover.h"
 
 #include "app/server/records/recordrepository.h"
+#include "app/server/storage/lostaccounts.h"
 #include "app/server/storage/storedids.h"
 #include "app/server/trackers/readingrequest.h"
 #include "models/entry/entry.h"
@@ -244,6 +245,10 @@ Result<QStringList> carryOverChanges(const QString &replacedPath, const QString 
     const bool hasCredentials = runInTransaction(*database, [](Transaction &transaction) {
         for (const char *sql : credentialStatements)
             transaction.execute(sql);
+        // An account that was created and deleted after the backup must not count as lost.
+        transaction.execute(
+            "INSERT OR IGNORE INTO main.meta SELECT * FROM replaced.meta WHERE instr(name, ?) = 1",
+            {QString(removedIdPrefix)});
     });
     Transaction transaction(*database, Transaction::Access::Read);
     lines += describeDiscardedChanges(transaction);

@@ -1,8 +1,8 @@
 #include "app/server/api/accountcontroller.h"
 
-#include "app/server/auth/lostaccounts.h"
 #include "app/server/common/response.h"
 #include "app/server/records/recordoperation.h"
+#include "app/server/storage/lostaccounts.h"
 #include "sync/internal/logging.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/jsonwriter.h"

@@ -1,12 +1,12 @@
 #include "app/server/auth/accountservice.h"
 
 #include "app/server/auth/invitationrepository.h"
-#include "app/server/auth/lostaccounts.h"
 #include "app/server/common/crypto.h"
 #include "app/server/common/response.h"
 #include "app/server/common/timerthread.h"
 #include "app/server/storage/accountstate.h"
 #include "app/server/storage/erasure.h"
+#include "app/server/storage/lostaccounts.h"
 #include "app/server/storage/transactionalhandler.h"
 #include "sync/internal/logging.h"
 

@@ -1,6 +1,7 @@
 #include "app/server/storage/erasure.h"
 
 #include "app/server/common/timerthread.h"
+#include "app/server/storage/lostaccounts.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
 #include "sync/internal/logging.h"
@@ -48,7 +49,7 @@ bool rewriteDatabaseFiles(const QString &path, const std::stop_token &stopToken)
            database.run("VACUUM") && truncateWriteAheadLog(database, stopToken);
 }
 
-/// Deletes the rows of \p actorIds from each table that has them, whatever the schema version.
+/// Deletes the rows of \p actorIds from each table that has them, in any schema version.
 void deleteAccountRows(Transaction &transaction, const QSet<qint64> &actorIds)
 {
     QByteArrayList statements;
@@ -61,6 +62,9 @@ void deleteAccountRows(Transaction &transaction, const QSet<qint64> &actorIds)
          tables.next();)
         statements += tables.bytes(0);
     for (const qint64 actorId : actorIds) {
+        if (Rows rows = transaction.execute("SELECT account_id FROM accounts WHERE actor_id = ?", {actorId});
+            rows.next())
+            recordAccountRemoval(transaction, rows.text(0));
         for (const QByteArray &sql : std::as_const(statements))
             transaction.execute(sql.constData(), {actorId});
     }

@@ -209,8 +209,19 @@ private Q_SLOTS:
         }
         QCOMPARE(signInStatus("ann", "a long secret"), 401);
         QCOMPARE(signInStatus("bob", "a long secret"), 201);
+        QVERIFY(!isLost(m_ann));
         QVERIFY(QFile::remove(m_backup));
         QCOMPARE(QProcess::execute(u"grep"_s, {u"-rlF"_s, u"Weight"_s, folder.path()}), 1);
+    }
+
+    void laterAccountThatWasDeletedIsNotLost()
+    {
+        const TestAccount deleted = signUp(*m_fixture, u"cem"_s);
+        const TestAccount lost = signUp(*m_fixture, u"dan"_s);
+        QVERIFY(m_fixture->service().removeAccount(u"cem"_s));
+        QVERIFY(restore());
+        QVERIFY(!isLost(deleted));
+        QVERIFY(isLost(lost));
     }
 
     void restoredListsTokensAndPausesWebhooks()
@@ -250,6 +261,13 @@ private:
         const QByteArray body =
             encodeSignIn({QString::fromLatin1(username), QString::fromLatin1(password), {}});
         return m_fixture->send(jsonRequest("POST", "/v1/sessions", body)).status;
+    }
+
+    /// Returns whether a phone may move the entries of \p account to a new account with its username.
+    bool isLost(const TestAccount &account)
+    {
+        const ServerRequest request = jsonRequest("GET", "/v1/phone/accounts/" + account.accountId, {});
+        return !m_fixture->send(authenticated(request, signInAs("bob"))).body.contains("\"isLost\":false");
     }
 
     TestAccount addSensor(const TestAccount &device, const QString &name)

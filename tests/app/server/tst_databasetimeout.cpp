@@ -89,9 +89,8 @@ private Q_SLOTS:
             "NULL; END';"
             " CREATE TRIGGER delay BEFORE UPDATE ON meta EXECUTE FUNCTION delay();"
             " CREATE TRIGGER delay BEFORE INSERT ON idempotency_records EXECUTE FUNCTION delay()"));
-        auto response = fixture.sendAsync(makeRequest(create("k1", "1"), ann));
+        QCOMPARE(fixture.send(makeRequest(create("k1", "1"), ann)).status, 503);
         QCOMPARE(ServerProcess(url).run({u"restored"_s}), 0);
-        QCOMPARE(response.get().status, 503);
     }
 
     /// The view behaves like a table on a Citus worker that hangs.

@@ -7,6 +7,9 @@
 
 namespace daybook::server {
 
+/// Followed by a hash of the public ID, names the row in `meta` that recordAccountRemoval() adds.
+inline constexpr QLatin1StringView removedIdPrefix("removed_id ");
+
 /// Records that the account with the public ID \p accountId is being removed. Stores only a hash of the ID.
 void recordAccountRemoval(Transaction &transaction, const QString &accountId);
 

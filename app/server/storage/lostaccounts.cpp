@@ -1,4 +1,4 @@
-#include "app/server/auth/lostaccounts.h"
+#include "app/server/storage/lostaccounts.h"
 
 #include "app/server/common/crypto.h"
 
@@ -9,7 +9,7 @@ namespace {
 /// Returns the name of the row in `meta` that records the removal of \p accountId.
 QString removalRecordName(const QString &accountId)
 {
-    return QString::fromLatin1(QByteArray("removed_id " + tokenHash(accountId).toHex()));
+    return removedIdPrefix + QString::fromLatin1(tokenHash(accountId).toHex());
 }
 
 } // namespace
