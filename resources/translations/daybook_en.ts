@@ -167,6 +167,13 @@
             <numerusform>The total of “%1” leaves out %Ln entries for which the formula has no result.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln impossible value(s) of “%1”. A value counts after you correct or confirm it.</source>
+        <translation>
+            <numerusform>The figures leave out %Ln impossible value of “%1”. A value counts after you correct or confirm it.</numerusform>
+            <numerusform>The figures leave out %Ln impossible values of “%1”. A value counts after you correct or confirm it.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ScheduleText</name>
@@ -372,6 +379,16 @@
         <translation>
             <numerusform>%Ln problem was found.</numerusform>
             <numerusform>%Ln problems were found.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DownloadDialog</name>
+    <message numerus="yes">
+        <source>%Ln record(s) received so far…</source>
+        <translation>
+            <numerusform>%Ln record received so far…</numerusform>
+            <numerusform>%Ln records received so far…</numerusform>
         </translation>
     </message>
 </context>
@@ -793,6 +810,13 @@
         <translation>
             <numerusform>%Ln value in other units left out</numerusform>
             <numerusform>%Ln values in other units left out</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln suspect value(s) left out</source>
+        <translation>
+            <numerusform>%Ln suspect value left out</numerusform>
+            <numerusform>%Ln suspect values left out</numerusform>
         </translation>
     </message>
 </context>

@@ -331,6 +331,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
         <translation>“%1”은(는) 키로 읽을 수 없습니다. 175 cm 또는 5&apos;9&quot;처럼 입력하세요.</translation>
     </message>
+    <message>
+        <source>“%1” cannot be converted to “%2”. Use another unit, or omit it.</source>
+        <translation>“%1” 필드는 “%2” 단위로 변환할 수 없습니다. 다른 단위를 사용하거나 단위를 생략하세요.</translation>
+    </message>
 </context>
 <context>
     <name>CalendarRenderer</name>
@@ -494,6 +498,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Fuel economy is shown between two full tanks.</source>
         <translation>연비는 연료를 두 번 가득 채운 뒤에 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>⚠ Impossible value, left out</source>
+        <translation>⚠ 불가능한 값, 제외됨</translation>
     </message>
 </context>
 <context>
@@ -1081,6 +1089,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>%1 is not a readable certificate; choose the root certificate of the server&apos;s authority, such as root.crt</source>
         <translation>%1 파일을 인증서로 읽을 수 없습니다. root.crt와 같은 서버 인증 기관의 루트 인증서를 선택하세요</translation>
+    </message>
+    <message>
+        <source>%1 is in use on another computer; quit the application there, or choose a folder on this computer</source>
+        <translation>%1 파일을 다른 컴퓨터에서 사용 중입니다. 그 컴퓨터에서 애플리케이션을 종료하거나 이 컴퓨터의 폴더를 선택하세요</translation>
     </message>
 </context>
 <context>
@@ -2040,6 +2052,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>within budget in %1 of %2</source>
         <extracomment>%2 is a number of periods, such as &quot;12 months&quot;.</extracomment>
         <translation>%2 중 %1회 예산 내</translation>
+    </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln impossible value(s) of “%1”. A value counts after you correct or confirm it.</source>
+        <translation>
+            <numerusform>불가능한 “%1” 값 %Ln개는 통계에서 제외됩니다. 값을 수정하거나 확인하면 통계에 포함됩니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6102,10 +6120,6 @@ Last error: %2</source>
         <translation>데이터를 변환했습니다.</translation>
     </message>
     <message>
-        <source>This deletes the old database and its snapshots, including earlier versions of entries. Backups are kept.</source>
-        <translation>기록의 이전 버전을 포함하여 이전 데이터베이스와 스냅샷을 삭제합니다. 백업은 유지됩니다.</translation>
-    </message>
-    <message>
         <source>The files have data that is not converted, for example of another account. It will be lost permanently.</source>
         <translation>파일에 다른 계정의 데이터 등 변환하지 않은 데이터가 있습니다. 이 데이터는 영구적으로 사라집니다.</translation>
     </message>
@@ -6120,6 +6134,10 @@ Last error: %2</source>
     <message>
         <source>The files of Daybook 2.0 were erased.</source>
         <translation>Daybook 2.0의 파일을 지웠습니다.</translation>
+    </message>
+    <message>
+        <source>This deletes the old database and its snapshots for all accounts, including earlier versions of entries. Backups are kept.</source>
+        <translation>기록의 이전 버전을 포함하여 모든 계정의 이전 데이터베이스와 스냅샷을 삭제합니다. 백업은 유지됩니다.</translation>
     </message>
 </context>
 <context>
@@ -6900,6 +6918,35 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>Not yet</source>
         <translation>아직 없음</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DownloadDialog</name>
+    <message>
+        <source>Download Entries</source>
+        <translation>기록 다운로드</translation>
+    </message>
+    <message>
+        <source>Continue Anyway</source>
+        <translation>그래도 계속</translation>
+    </message>
+    <message>
+        <source>Not syncing: %1.</source>
+        <translation>동기화가 중지되었습니다. %1.</translation>
+    </message>
+    <message>
+        <source>This device has not finished downloading the account. If you continue now, entries can be added twice or cause conflicts.</source>
+        <translation>이 기기에서 계정 다운로드가 끝나지 않았습니다. 지금 계속하면 기록이 두 번 추가되거나 충돌이 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Daybook downloads the account first, so that no entry is added twice.</source>
+        <translation>기록이 두 번 추가되지 않도록 먼저 계정을 다운로드합니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) received so far…</source>
+        <translation>
+            <numerusform>지금까지 레코드 %Ln개를 받았습니다…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8702,6 +8749,14 @@ Write above and press Ctrl+Enter.</source>
         <source>The entries belong to too many different trackers. Select fewer entries.</source>
         <translation>기록이 속한 트래커가 너무 많습니다. 기록을 더 적게 선택하세요.</translation>
     </message>
+    <message>
+        <source>Restore “%1”</source>
+        <translation>“%1” 복원</translation>
+    </message>
+    <message>
+        <source>Stays removed. The values are kept, but not shown.</source>
+        <translation>제거된 상태로 유지됩니다. 값은 보관되지만 표시되지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::MergeQuestionList</name>
@@ -8718,6 +8773,10 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Both</source>
         <translation>둘 다</translation>
+    </message>
+    <message>
+        <source>“%1” also gets these calculated fields: %2</source>
+        <translation>“%1” 트래커에 다음 계산 필드도 추가됩니다: %2</translation>
     </message>
 </context>
 <context>
@@ -9282,10 +9341,6 @@ Last error: %2 %3</source>
         <translation>제거한 계정의 일부 데이터를 이 기기에서 아직 읽을 수 있을 수도 있습니다. 다음에 시작할 때 다시 시도합니다.</translation>
     </message>
     <message>
-        <source>The removal includes the damaged database files that Recover Entries kept.</source>
-        <translation>기록 복구 시 보관한 손상된 데이터베이스 파일도 함께 제거됩니다.</translation>
-    </message>
-    <message>
         <source>The account&apos;s data was removed from this device. Exports and backups, including automatic backups, were not changed.</source>
         <translation>이 기기에서 계정 데이터를 제거했습니다. 내보낸 파일과 백업(자동 백업 포함)은 변경되지 않았습니다.</translation>
     </message>
@@ -9300,6 +9355,18 @@ Last error: %2 %3</source>
     <message>
         <source>To keep the draft, cancel, open the journal and save the entry.</source>
         <translation>초안을 보관하려면 취소한 다음 일기를 열어 기록을 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Delete Damaged Files</source>
+        <translation>손상된 파일 삭제</translation>
+    </message>
+    <message>
+        <source>The account&apos;s data was removed, except from these damaged files in the data folder, which Daybook cannot edit:</source>
+        <translation>계정 데이터를 제거했지만, Daybook에서 편집할 수 없는 데이터 폴더의 다음 손상된 파일에는 남아 있습니다:</translation>
+    </message>
+    <message>
+        <source>They may also have the only copy of entries of other accounts, or of entries without an account. If you delete the files, those entries are lost permanently.</source>
+        <translation>이 파일에는 다른 계정의 기록이나 계정이 없는 기록의 유일한 사본이 들어 있을 수도 있습니다. 파일을 삭제하면 그 기록은 영구적으로 사라집니다.</translation>
     </message>
 </context>
 <context>
@@ -9870,6 +9937,12 @@ Last error: %2 %3</source>
         <source>%Ln value(s) in other units left out</source>
         <translation>
             <numerusform>단위가 다른 값 %Ln개 제외됨</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln suspect value(s) left out</source>
+        <translation>
+            <numerusform>의심스러운 값 %Ln개 제외됨</numerusform>
         </translation>
     </message>
 </context>
