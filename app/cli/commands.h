@@ -82,8 +82,11 @@ Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList 
 Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional<int> timeoutSeconds);
 /// Adds `--no-sync`, which sets \p isSkipped. The command must then not call ensureDownloaded().
 void addNoSyncOption(Command command, bool &isSkipped);
-/// Syncs if the current account has a server, and this computer has not finished downloading the account. If
-/// the download is then still incomplete, asks whether to continue, or fails with DOWNLOAD_QUESTION.
+/// Syncs the current account. If the download is then incomplete, asks whether to continue, or fails with
+/// DOWNLOAD_QUESTION.
+Result<void> downloadLatestChanges(const CommandContext &context);
+/// Calls downloadLatestChanges() if the current account has a server, and this computer has not finished
+/// downloading the account since the sign-in.
 Result<void> ensureDownloaded(const CommandContext &context);
 /// Purges expired data, and writes the daily snapshot if it is due. A large database is purged only once a
 /// day. Prints a failure as a warning.

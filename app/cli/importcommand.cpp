@@ -393,8 +393,11 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
     Console &console = context.console;
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(ImportRequest request, withStandardInput(arguments.request));
-    if (!arguments.undoes && !arguments.skipsSync)
+    if (!arguments.undoes && !arguments.skipsSync && !account.isLocalOnly()) {
+        TRY_ASSIGN(const auto store, context.openStore(account.id));
+        TRY_ASSIGN(request.stopsAtSpreadsheetExport, store->hasPulled());
         TRY(ensureDownloaded(context));
+    }
     TRY(checkTrackerNames(context, request.options));
     const DatabaseHandle database = context.paths.database(account.id);
     if (arguments.undoes)
@@ -406,7 +409,13 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
         const QString activity = value.count > 0 ? u"Importing"_s : u"Reading"_s;
         console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(value.fraction * 100)));
     }};
-    const ImportReport report = importFile(database, request, showProgress);
+    ImportReport report = importFile(database, request, showProgress);
+    if (report.isStopped) {
+        TRY(downloadLatestChanges(context));
+        request.stopsAtSpreadsheetExport = false;
+        request.source = report.source;
+        report = importFile(database, request, showProgress);
+    }
     if (report.isWritten)
         context.notifyDataChanged();
     if (report.question && !report.error)

@@ -385,20 +385,22 @@ Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional
 
 void addNoSyncOption(Command command, bool &isSkipped)
 {
-    command.addFlag("--no-sync", "Do not wait for the first download", isSkipped);
+    command.addFlag("--no-sync", "Do not download the account first", isSkipped);
 }
 
 Result<void> ensureDownloaded(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const bool wasDownloaded, store->hasPulled());
-    if (wasDownloaded || store->account().isLocalOnly())
-        return {};
+    return wasDownloaded || store->account().isLocalOnly() ? Result<void>() : downloadLatestChanges(context);
+}
+
+Result<void> downloadLatestChanges(const CommandContext &context)
+{
     Console &console = context.console;
     console.printHint(u"Downloading the account first, so that no entry is added twice."_s);
     const Result<SyncRun> run = syncOnce(context, {});
-    TRY_ASSIGN(const bool isDownloaded, store->hasPulled());
-    if (isDownloaded)
+    if (run && run->status.isPullComplete)
         return {};
 
     console.printWarning(downloadError(run).detail);

@@ -2,6 +2,7 @@
 
 #include "models/import/exportreader.h"
 #include "models/import/importhistory.h"
+#include "models/import/planning/columnsummary.h"
 #include "models/import/profilestore.h"
 #include "models/import/rowmatcher.h"
 #include "models/store/entrystore.h"
@@ -136,7 +137,9 @@ private:
                                                                   ExportReader::isCsvExport(tables.first()))
             return readExport([&tables](ExportReader &reader) { return reader.readCsv(tables.first()); },
                               share * endOfReading);
-        return importTables(share);
+        m_report.isStopped = m_request.stopsAtSpreadsheetExport &&
+                             std::ranges::any_of(m_report.source->tables, isSpreadsheetExport);
+        return m_report.isStopped ? Result<void>() : importTables(share);
     }
 
     /// Tries the encodings and separators of the user's profiles if the detected ones lead to no profile.

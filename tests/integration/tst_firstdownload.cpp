@@ -26,16 +26,18 @@ private Q_SLOTS:
 
     void spreadsheetAddsNoDuplicates_data()
     {
-        QTest::addColumn<bool>("wasSignedOut");
-        QTest::newRow("first sign-in") << false;
-        QTest::newRow("later sign-in") << true;
+        QTest::addColumn<QString>("earlierCommands");
+        QTest::newRow("first sign-in") << u"list"_s;
+        QTest::newRow("later sign-in") << u"sync; sign-out"_s;
+        QTest::newRow("earlier sync") << u"sync"_s;
     }
 
     void spreadsheetAddsNoDuplicates()
     {
-        QFETCH(const bool, wasSignedOut);
-        if (wasSignedOut)
-            QVERIFY(runAll(*m_second, u"sync; sign-out"_s) && m_system->signInOn(*m_second));
+        QFETCH(const QString, earlierCommands);
+        QVERIFY(runAll(*m_second, earlierCommands));
+        if (earlierCommands.contains("sign-out"_L1))
+            QVERIFY(m_system->signInOn(*m_second));
         QVERIFY(runAll(first(), u"tracker add Weight --template weight; add Weight 72kg --at 2026-01-05; "
                                 "add Weight 73kg --at 2026-01-06; sync; export @sheet.csv --spreadsheet"_s));
         QCOMPARE(run(*m_second, u"import @sheet.csv --accept --dry-run"_s).json().value("known"_L1), 2);

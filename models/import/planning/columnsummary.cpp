@@ -261,6 +261,13 @@ bool namesTrackers(const QList<ColumnSummary> &columns)
                                [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
 }
 
+bool isSpreadsheetExport(const Table &table)
+{
+    return std::ranges::any_of(table.header, [&table](const QString &title) {
+        return ColumnSummarizer(title, table.separator).finish().isNamed({Term::Tracker});
+    });
+}
+
 QList<int> balanceSigns(const Table &table, const QList<ColumnSummary> &columns, int amount, int balance)
 {
     constexpr qsizetype maxRows = 200;

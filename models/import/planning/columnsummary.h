@@ -150,6 +150,9 @@ QList<ColumnSummary> summarizeColumns(const Table &table);
 /// Returns true if \p columns have a column "Tracker", as in Daybook's layout for spreadsheets.
 bool namesTrackers(const QList<ColumnSummary> &columns);
 
+/// Returns true if the header of \p table is in Daybook's layout for spreadsheets. Reads no rows.
+bool isSpreadsheetExport(const Table &table);
+
 /// Returns signsFromBalance() for the columns \p amount and \p balance in the first rows of \p table.
 QList<int> balanceSigns(const Table &table, const QList<ColumnSummary> &columns, int amount, int balance);
 

@@ -24,6 +24,9 @@ struct ImportRequest
     bool isAccepted = false;       ///< confirms the suggestion; answers no ImportQuestion
     bool collectsChanges = false;  ///< fills ImportReport::changes
     QByteArray profileJson = {};   ///< profiles that replace all others; see parseProfiles()
+    /// Ends the import of a spreadsheet export after reading it, and sets ImportReport::isStopped. Its rows
+    /// have no ids, so the caller should sync and then import it again.
+    bool stopsAtSpreadsheetExport = false;
     /// ImportReport::source of an earlier run, if the file is unchanged. It saves reading the file again.
     std::shared_ptr<const ImportSource> source = {};
 };
@@ -173,6 +176,7 @@ struct ImportReport
 
     bool isWriteRequested = false; ///< false for a dry run
     bool isExport = false;         ///< Daybook has written the file, so it needs no profile
+    bool isStopped = false;        ///< see ImportRequest::stopsAtSpreadsheetExport
     CsvFormat format;              ///< of the first selected table; an ambiguous member is unset
     QList<ImportTable> tables;
     QList<ImportSeries> series;
