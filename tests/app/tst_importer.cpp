@@ -254,7 +254,8 @@ void TestImporter::resumesAfterCrash()
     const StoreFixture fixture(paths().databasePath()); // Signs in, so that the import queues operations.
     // Crash in the middle of a transaction, after several batches have been committed.
     installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:1100"_s);
-    QCOMPARE(installation.runCli({u"import"_s, file, u"--accept"_s}).exitCode, failpointExitCode);
+    QCOMPARE(installation.runCli({u"import"_s, file, u"--accept"_s, u"--no-sync"_s}).exitCode,
+             failpointExitCode);
     const qsizetype before = storedFields(paths()).size();
     QVERIFY(before > 0 && before < 1100);
     QCOMPARE(runImport(paths(), file).added, count - before);
