@@ -200,11 +200,7 @@ QStringList describeTracker(const Tracker &tracker)
             lines += u"  sensor=%1  unit=%2"_s.arg(sensor.name, sensor.unit);
     }
     for (const CalculatedField &field : tracker.calculatedFields) {
-        const QString units = Calculator::unitsText(tracker, field.formula);
-        lines +=
-            field.toField().title() + " = "_L1 + Calculator::plainFormulaText(tracker, field, QLocale::c());
-        if (!units.isEmpty())
-            lines.last() += u"  [%1]"_s.arg(units);
+        lines += field.toField().title() + " = "_L1 + Calculator::formulaText(tracker, field, QLocale::c());
         if (field.constants.size() > 1) {
             for (const ConstantValue &constant : field.constants)
                 lines += u"  %1  %2"_s.arg(withUnit(constant.number.toString(6), constant.unit, QLocale::c()),

@@ -5,13 +5,11 @@
 
 namespace daybook {
 
-FillUpReadings::FillUpReadings(ReadingSource &source, const TrackerView &view)
-    : m_source(source),
-      m_calculator(view, view.fields.last().key)
+FillUpReadings::FillUpReadings(ReadingSource &source, const TrackerView &view) : m_source(source)
 {
     for (const TrackerField &field : view.inputView().visibleFields())
         m_sourceKeys += field.key;
-    for (const TrackerField &field : m_calculator.inputs())
+    for (const TrackerField &field : Calculator(view, view.fields.last().key).inputs())
         m_inputKeys += field.key;
 }
 
@@ -33,15 +31,6 @@ Result<QList<Reading>> FillUpReadings::readings(const QList<qint64> &keys)
 std::optional<qint64> FillUpReadings::valueOf(const Reading &reading, const QString &fieldKey) const
 {
     return reading.values.value(m_sourceKeys.indexOf(fieldKey));
-}
-
-/// Returns true if the formula needs no input that \p reading lacks, apart from the odometer.
-bool FillUpReadings::hasNeededInputs(const Reading &reading) const
-{
-    QList<std::optional<double>> values;
-    for (const QString &key : m_inputKeys)
-        values += key == carfield::odometer || valueOf(reading, key) ? std::optional(1.0) : std::nullopt;
-    return m_calculator.completed(values).has_value();
 }
 
 /// Returns all readings, oldest first. A mistyped odometer is removed, so that its fuel counts toward the
@@ -92,11 +81,10 @@ Result<void> FillUpReadings::load()
         const bool hasFuel = valueOf(reading, carfield::fuel).value_or(0) > 0;
         if (isChecked(carfield::missed) || !reading.inconvertible.isEmpty())
             start.reset();
-        const bool isComplete = !hasFuel || hasNeededInputs(reading);
         for (qsizetype i = 0; i < sums.size(); ++i) {
             const std::optional<qint64> value = valueOf(reading, m_inputKeys[i]);
             const qint64 sum = sums[i].value_or(0) + value.value_or(0);
-            const bool isKnown = sums[i] && (value || isComplete) && FieldScale::fits(sum);
+            const bool isKnown = sums[i] && (value || !hasFuel) && FieldScale::fits(sum);
             sums[i] = isKnown ? std::optional(sum) : std::nullopt;
         }
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "models/statistics/reading.h"
-#include "models/tracker/calculator.h"
 #include "models/tracker/trackerview.h"
 
 #include <QHash>
@@ -25,13 +24,11 @@ public:
 
 private:
     std::optional<qint64> valueOf(const Reading &reading, const QString &fieldKey) const;
-    bool hasNeededInputs(const Reading &reading) const;
     Result<QList<Reading>> readWithoutSuspects() const;
     Result<void> load();
     Reading withSums(Reading reading) const;
 
     ReadingSource &m_source;
-    Calculator m_calculator;
     QStringList m_sourceKeys;
     QStringList m_inputKeys;
     std::optional<QHash<qint64, Reading::Values>> m_sums; ///< by the key of a reading; empty before load()

@@ -5,6 +5,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -136,20 +137,30 @@ bool isNamedWeight(const Tracker &tracker, const TrackerField &field)
            (tracker.declaredSubject == Subject::Weight || tracker.name.contains(weight));
 }
 
-/// Returns true if most of the first three \p values are typical of a person, or one of two.
-bool startsLikePerson(const PhysicalLimits &limits, std::span<const RecordedValue> values)
+/// Returns true if the key or the name of \p field, or the name of \p tracker, matches \p pattern.
+bool isNamed(const Tracker &tracker, const TrackerField &field, const QRegularExpression &pattern)
 {
-    const auto first = values.first(std::min<size_t>(values.size(), 3));
-    const auto typicalCount = std::ranges::count_if(first, [&limits](const RecordedValue &value) {
+    return field.key.contains(pattern) || field.name.contains(pattern) || tracker.name.contains(pattern);
+}
+
+/// Returns true if at least half of \p values are typical of a person, or the first one is. The first value
+/// still shows a person after a faulty script has outnumbered the correct values.
+bool describesPerson(const PhysicalLimits &limits, std::span<const RecordedValue> values)
+{
+    const auto isTypical = [&limits](const RecordedValue &value) {
         return limits.typicalOfPerson.contains(value.steps);
-    });
-    return typicalCount * 2 >= std::ssize(first);
+    };
+    return std::ranges::count_if(values, isTypical) * 2 >= std::ssize(values) || isTypical(values.front());
 }
 
 } // namespace
 
 PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &field)
 {
+    static const QRegularExpression body(u"body|fever|basal|körper|fieber|corpor|fièvre|fiebre|체온"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression heart(uR"(puls|heart|\br?hr\b|herz|pouls|card[ií]a|맥박|심박)"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
     PhysicalLimits limits;
     if (!isAveraged(tracker.aggregationOf(field)))
         return limits;
@@ -168,8 +179,10 @@ PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &fi
     }
     if (const QString unit = u"°C"_s; field.accepts(unit)) {
         limits.possible.minimum = steps(-273.15, unit);
-        limits.typicalOfPerson = {steps(34, unit), steps(43, unit)};
-        limits.possibleForPerson.maximum = steps(90, unit); // A boiler or a sauna can also start at 40 °C.
+        limits.typicalOfPerson = {steps(35, unit), steps(39, unit)};
+        limits.possibleForPerson.maximum = steps(90, unit);
+        if (isNamed(tracker, field, body))
+            limits.possible.maximum = limits.possibleForPerson.maximum;
     }
     if (const QString unit = u"mmHg"_s; field.accepts(unit)) {
         limits.typicalOfPerson = {steps(40, unit), steps(300, unit)};
@@ -177,7 +190,8 @@ PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &fi
         if (field.key == u"systolic" || field.key == u"diastolic")
             limits.possible = limits.possibleForPerson;
     }
-    if (field.accepts(u"bpm"_s) || (field.key == u"pulse" && field.displayUnit().isEmpty()))
+    if ((field.accepts(u"bpm"_s) && isNamed(tracker, field, heart)) ||
+        (field.key == u"pulse" && field.displayUnit().isEmpty()))
         limits.possible = positiveUpTo(600, field.displayUnit());
     if (field.accepts(u"mg/dL"_s) && field.accepts(u"mmol/L"_s))
         limits.possible = positiveUpTo(3000, u"mg/dL"_s);
@@ -188,28 +202,19 @@ PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &fi
 
 QSet<qint64> findImpossibleValues(const PhysicalLimits &limits, std::span<const RecordedValue> values)
 {
-    constexpr int maxPauseDays = 180; // A calf can outgrow a person in a longer time.
-    constexpr int comparedCount = 10;
+    constexpr size_t neighborCount = 3;
+    constexpr qint64 maxGrowth = 5; // A misplaced decimal point changes a value by a factor of 10.
+    const bool isPerson = describesPerson(limits, values);
     QSet<qint64> impossible;
-    int missingTypicalCount = 0; // The field describes a person while this is 0.
-    for (size_t index = 0; index < values.size(); ++index) {
-        const RecordedValue &value = values[index];
-        // One value after a pause is no evidence against the earlier ones.
-        const bool isStart = index == 0 || (index + 1 < values.size() &&
-                                            values[index - 1].date.daysTo(value.date) > maxPauseDays);
-        if (isStart) {
-            const bool isPerson = limits.typicalOfPerson.contains(value.steps) ||
-                                  startsLikePerson(limits, values.subspan(index));
-            missingTypicalCount = isPerson ? 0 : comparedCount;
-        }
+    std::array<qint64, neighborCount> neighbors{}; // the latest values that count
+    for (size_t count = 0; const RecordedValue &value : values) {
+        const bool hasGrown = value.steps > 0 && value.steps / maxGrowth < std::ranges::max(neighbors);
         const bool isPossible =
-            missingTypicalCount == 0 ? limits.allows(value.steps) : limits.possible.contains(value.steps);
-        if (!isPossible && !value.isConfirmed)
-            impossible += value.readingKey;
-        else if (limits.typicalOfPerson.contains(value.steps))
-            missingTypicalCount = std::max(missingTypicalCount - 1, 0);
+            isPerson && !hasGrown ? limits.allows(value.steps) : limits.possible.contains(value.steps);
+        if (isPossible || value.isConfirmed)
+            neighbors.at(count++ % neighborCount) = value.steps;
         else
-            missingTypicalCount = comparedCount;
+            impossible += value.readingKey;
     }
     return impossible;
 }

@@ -84,52 +84,11 @@ bool isOdometer(const Tracker &tracker, const TrackerField &field)
            tracker.field(carfield::fuel);
 }
 
-/// What an entry contributes to a part of a formula.
-enum class Content {
-    Constant, ///< the part uses no input
-    Empty,    ///< it uses only amounts that the entry lacks, so a sum can take them as 0
-    Value,
-    Unknown, ///< it needs an input that the entry lacks
-};
-
-Content sumOf(Content a, Content b) { return std::max(a, b); }
-
-/// Also applies to quotients, powers and the arguments of a function.
-Content productOf(Content a, Content b)
+/// Returns true if the stored \p formula has no operator other than `+`, and no function.
+bool onlyAdds(const QString &formula)
 {
-    const bool lacksFactor = std::min(a, b) == Content::Empty && std::max(a, b) == Content::Value;
-    return lacksFactor ? Content::Unknown : std::max(a, b);
-}
-
-/// Returns the content of the valid \p formula. \p fields has that of each field to which it refers.
-Content contentOf(const QString &formula, const QHash<QString, Content> &fields)
-{
-    struct Level
-    {
-        Content sum = Content::Constant;
-        Content term = Content::Constant;
-    };
-    QList<Level> levels(1);
-    bool followsOperand = false; // Otherwise a plus or a minus is a sign.
-    for (qsizetype i = 0; i < formula.size(); ++i) {
-        const QChar symbol = formula[i];
-        if (symbol == u'{') {
-            const QString key = formula.sliced(i + 1).section(u'@', 0, 0);
-            levels.last().term = productOf(levels.last().term, fields.value(key));
-            i = std::max(i, formula.indexOf(u'}', i));
-        } else if (followsOperand && (symbol == u'+' || symbol == u'-')) {
-            levels.last() = {sumOf(levels.last().sum, levels.last().term)};
-        }
-        if ((symbol == u')' || symbol == u';') && levels.size() > 1) {
-            const Level inner = levels.takeLast();
-            levels.last().term = productOf(levels.last().term, sumOf(inner.sum, inner.term));
-        }
-        if (symbol == u'(' || symbol == u';')
-            levels.emplaceBack();
-        if (!symbol.isSpace())
-            followsOperand = symbol == u'{' || symbol == u')' || symbol.isDigit();
-    }
-    return sumOf(levels.last().sum, levels.last().term);
+    static const QRegularExpression pattern(uR"(^(\{[^{}]*\}|[\d.+() ])*$)"_s);
+    return formula.contains(pattern);
 }
 
 /// Decides Calculator::isRatio() at the first sample where an amount affects the result. At other samples, a
@@ -160,14 +119,28 @@ bool dependsOnlyOnProportions(const Calculator &calculator, const QList<qsizetyp
     return false;
 }
 
-/// Removes a unit in brackets from the start of \p text, and returns it. Returns the display unit of \p field
-/// if there is none.
-Result<QString> takeUnit(QString &text, const TrackerField &field)
+/// Returns the unit that the name of \p source means in a new formula for \p edited. A BMI is defined in
+/// fixed units, so it keeps those of its current formula.
+QString impliedUnit(const CalculatedField &edited, const TrackerField &source)
+{
+    QStringList units;
+    if (edited.key == u"bmi" || edited.name.compare(u"BMI", Qt::CaseInsensitive) == 0) {
+        for (const Reference &reference : referencesIn(edited.formula)) {
+            if (reference.key == source.key && !reference.unit.isEmpty() && conversionFor(reference, source))
+                units += reference.unit;
+        }
+    }
+    return units.size() == 1 ? units.first() : source.displayUnit();
+}
+
+/// Removes a unit in brackets from the start of \p text, and returns it. Returns impliedUnit() if there is
+/// none.
+Result<QString> takeUnit(QString &text, const CalculatedField &edited, const TrackerField &field)
 {
     static const QRegularExpression pattern(uR"(^ ?\[([^\]]*)\])"_s);
     const QRegularExpressionMatch match = pattern.match(text);
     if (!match.hasMatch())
-        return field.displayUnit();
+        return impliedUnit(edited, field);
     const QString unit = canonicalUnit(match.captured(1).trimmed());
     if (!conversionBetween(field.displayUnit(), unit))
         return Error{ErrorKind::InvalidValue,
@@ -204,7 +177,6 @@ struct Calculator::Private
     /// Computes one calculated field.
     struct Step
     {
-        CalculatedField field;
         double *result = nullptr; ///< in `values`
         std::deque<Variable> variables;
         mu::Parser parser;
@@ -219,6 +191,7 @@ struct Calculator::Private
     QString problem;
     QList<qsizetype> amounts; ///< the indexes in `inputs` of the amounts and the odometer
     bool isRatio = false;
+    bool isPureSum = true; ///< all steps only add, and all inputs are amounts
 
     void addStep(const CalculatedField &field, QStringList dependents);
 };
@@ -228,7 +201,7 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
 {
     dependents += field.key;
     auto step = std::make_unique<Step>();
-    step->field = field;
+    isPureSum = isPureSum && onlyAdds(field.formula);
     if (field.isConstant() && !field.constants.isEmpty()) {
         for (const ConstantValue &constant : field.constants) {
             const auto converted = inCurrentUnit(field, constant);
@@ -298,6 +271,7 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
             continue;
         if (tracker.aggregationOf(field) == TrackerKind::Amount || isOdometer(tracker, field))
             d->amounts += d->inputs.size();
+        d->isPureSum = d->isPureSum && tracker.aggregationOf(field) == TrackerKind::Amount;
         d->inputs += field;
     }
     d->isRatio = dependsOnlyOnProportions(*this, d->amounts);
@@ -322,26 +296,13 @@ TrackerKind Calculator::kind() const
 
 std::optional<QList<double>> Calculator::completed(const QList<std::optional<double>> &values) const
 {
+    const qsizetype emptyCount = values.count(std::nullopt);
+    if (emptyCount > 0 && (!d->isPureSum || emptyCount == values.size()))
+        return {};
     QList<double> numbers;
     for (const std::optional<double> &value : values)
         numbers += value.value_or(0);
-    if (!values.contains(std::nullopt))
-        return numbers;
-    QHash<QString, Content> contents;
-    for (qsizetype i = 0; i < values.size(); ++i) {
-        const TrackerField &input = d->inputs.at(i);
-        const bool isAmount = d->tracker.aggregationOf(input) == TrackerKind::Amount;
-        if (values[i])
-            contents.insert(input.key, Content::Value);
-        else
-            contents.insert(input.key, isAmount ? Content::Empty : Content::Unknown);
-    }
-    Content result = Content::Unknown;
-    for (const auto &step : d->steps) {
-        result = contentOf(step->field.formula, contents);
-        contents.insert(step->field.key, result);
-    }
-    return result == Content::Value ? std::optional(numbers) : std::nullopt;
+    return numbers;
 }
 
 std::optional<double> Calculator::evaluate(const QList<double> &values, QDate day) const
@@ -409,7 +370,7 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
             token.hasCaptured(u"number"_s) ? Rational::fromUserText(word, locale) : std::nullopt;
         rest.remove(0, field != fields.end() ? field->name.size() : token.capturedLength());
         if (field != fields.end()) {
-            TRY_ASSIGN(const QString unit, takeUnit(rest, *field));
+            TRY_ASSIGN(const QString unit, takeUnit(rest, *tracker.calculatedField(fieldKey), *field));
             formula += u'{' + field->key + u'@' + unit + u'}';
         } else if (number) {
             formula += number->toString(6);
@@ -493,8 +454,12 @@ QString Calculator::formulaText(const Tracker &tracker, const CalculatedField &f
 
 QString Calculator::plainFormulaText(const Tracker &tracker, CalculatedField field, const QLocale &locale)
 {
-    static const QRegularExpression unitPattern(uR"(@[^{}]*\})"_s);
-    field.formula.replace(unitPattern, u"@}"_s);
+    const CalculatedField stored = field;
+    for (const Reference &reference : referencesIn(stored.formula)) {
+        const auto source = namedField(tracker, reference.key);
+        if (source && reference.unit == impliedUnit(stored, *source))
+            field.formula.replace(reference.text, u'{' + reference.key + u"@}"_s);
+    }
     return formulaText(tracker, field, locale);
 }
 

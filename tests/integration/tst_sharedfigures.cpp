@@ -29,6 +29,24 @@ private Q_SLOTS:
             B: tracker edit New --field Waist --field Hip
             sync
             AB: list --plain => 80/90/100)x");
+        row("a BMI keeps its units, and other formulas read the shown ones", R"x(
+            A: tracker add Weight --template weight --field Weight:kg --height 175
+            A: add Weight 72
+            A: tracker edit Weight --formula BMI::1=Weight/Height^2 => BMI = Weight/Height\[m\]\^2$
+            A: stats Weight => BMI.* 1 23\.5 23\.5
+            A: tracker edit Weight --field Weight:lb
+            A: tracker edit Weight --formula BMI::1=Weight/Height^2 => BMI = Weight\[kg\]/Height\[m\]\^2$
+            A: stats Weight => BMI.* 1 23\.5 23\.5
+            A: tracker list --json => "formula": "Weight/Height\^2"
+            A: tracker edit Weight --formula BMI=703*Weight[lb]/Height[in]^2
+            A: stats Weight => BMI.* 1 23\.5 23\.5
+            A: tracker add Trips --kind amount --field Distance:km --formula Refund=Distance*2
+            A: add Trips 160.934
+            A: tracker edit Trips --field Distance:mi => Refund = Distance\[km\]\*2$
+            A: tracker edit Trips --formula Refund=Distance*3
+            A: stats Trips => Refund.* 300\.00
+            A: tracker edit Trips --formula Refund=Distance[km]-Distance => Refund = Distance\[km\]-Distance$
+            A: tracker list --json => "formula": "Distance\[km\]-Distance")x");
         row("an impossible value counts only after its confirmation", R"x(
             sign in B
             A: tracker add Weight --template weight

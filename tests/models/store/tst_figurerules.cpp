@@ -93,9 +93,15 @@ private Q_SLOTS:
         row("weight", "72 72.4 724!");
         row("weight", "72 pause 724? 72 72.4");
         row("weight", "72 72.4 pause 724?");
+        row("weight", "724? 725? 72 72 72 72 72");
+        row("weight", "72 72.4 pause 724? 731? 73");
+        row("weight", "72 724?");
         row("Gewicht:lb", "160 161 1610?");
         row("weight", "40 90 210 380 560 724 760"); // a calf
-        row("weight", "40 42 pause 700 724");
+        row("weight", "40 45 60 90 150 200 pause 700 724");
+        row("weight", "40 90 210 680 68 690 7000? 710");
+        row("weight", "40 42 pause 700! 724");
+        row("weight", "7500 120 12000 0 11800");
         row("Weight:kg", "7500 12000 120 11800"); // a truck
         row("Load:kg", "80 0 8000");
         row("glucose", "95 12 1400 9500? 0?");
@@ -103,7 +109,13 @@ private Q_SLOTS:
         row("blood-pressure", "1200/80/60? 300/190/280 50/20/18 120/80/720?");
         row("Air:mmHg", "760 755");
         row("Temperature:°C", "36.8 44 28 41");
-        row("Temperature:°C", "36.8 37 370? 98.6?");
+        row("Temperature:°C", "36.8 37 370?");
+        row("Fever:°C", "370? 395? 98.6? 40.2");
+        row("Körpertemperatur:°C", "36.8 98.6?");
+        row("Temp:°C", "40 42 95 100");
+        row("Temp:°C", "36 38 95 100");
+        row("Tempo:bpm", "120 0 700");
+        row("Heart rate:bpm", "60 0? 700? 240");
         row("Temperature:°F", "98.6 986? 108");
         row("Oven:°C", "20 40 250 -999?");
         row("sleep", "7:30 730? 20:00");
@@ -210,11 +222,16 @@ private Q_SLOTS:
         row("max(0; A/B - 5)", "30/4 10/1", "mean 3");
         row("ln(A) - ln(B)", "1/3 3/1", "mean 0");
         row("A + B", "10/2 20 /3 //7", "total 35");
-        row("A - (B + C)", "10 20/1/2", "total 27");
-        row("(A + 2*B) * 1.5", "10/1 20", "total 48");
-        row("A * Rate + B", "2///10 2/5//10 2/5", "total 45, 1 left out");
-        row("(A + B) / C", "10/2/1 20//3", "mean 8");
-        row("Both / C", "10/2/1 20//3", "mean 8");
+        row("A + (B + C)", "10 20/1/2", "total 33");
+        row("Both + C", "10 /1/2", "total 13");
+        row("A + B + 1", "10 ///5", "total 11");
+        row("B - A", "8/16 9", "total 8, 1 left out");
+        row("A - B", "10/2 /1", "total 8, 1 left out");
+        row("A + B*2", "10/1 20", "total 12, 1 left out");
+        row("(A + B) / 2", "10/2 20", "total 6, 1 left out");
+        row("B / (A + B) * 100", "8/2 20 /1", "mean 20");
+        row("Both / C", "10/2/1 20//3", "mean 12");
+        row("abs(A + B)", "10/2 20", "total 12, 1 left out");
         row("A * B", "2/3 4", "total 6, 1 left out");
         row("A * -B", "2/3 4", "total -6, 1 left out");
         row("min(A; B)", "2/3 4", "total 2, 1 left out");
@@ -248,16 +265,6 @@ private Q_SLOTS:
         QVERIFY(!calculator.valueOf(entry));
         unwrap(f.store->addEntry(checked(entry)));
         QCOMPARE(f.statistics(u"result"_s).overall.count, 0);
-    }
-
-    void costPerDistanceNeedsNoTollAtEachFillUp()
-    {
-        Tracker car = trackerFor(u"car"_s);
-        car.fields.insert(3, {u"toll"_s, u"Toll"_s});
-        car.calculatedFields.append({u"rate"_s, u"Rate"_s, {}, 2, u"({cost@}+{toll@})/{odometer@km}"_s});
-        Fixture f(car);
-        f.addEntries(u"1000/40/60 1200/10/20/10/x 1500/30/70"_s);
-        QCOMPARE(f.statistics(u"rate"_s).overall.fields[0].mean, Rational(100, 500));
     }
 
     void formulaMeansWhatItsTextShows()
