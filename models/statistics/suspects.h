@@ -47,7 +47,6 @@ struct PhysicalLimits
 struct RecordedValue
 {
     qint64 readingKey = 0;
-    QDate date = {};
     qint64 steps = 0;
     bool isConfirmed = false;
 };

@@ -179,7 +179,7 @@ Result<QSet<qint64>> ReadingScanner::readImpossibleKeys(qsizetype field)
         const bool fits = readRow(row, reading);
         const auto *isConfirmed = std::get_if<bool>(&row.value(confirmedField));
         if (const auto &value = reading.values[field]; value && fits)
-            values.push_back({reading.key, reading.recordedAt.date(), *value, isConfirmed && *isConfirmed});
+            values.push_back({reading.key, *value, isConfirmed && *isConfirmed});
     }
 }
 

@@ -37,8 +37,8 @@ public:
     /// Returns Amount if an input is an amount and the result is no ratio, and otherwise Measurement.
     TrackerKind kind() const;
 
-    /// Returns \p values, which are those of inputs(), with 0 for each empty amount that is added to or
-    /// subtracted from another value. Returns no value if any other input is empty.
+    /// Returns \p values, which are those of inputs(), with 0 for each empty one if the formula only adds
+    /// amounts. Returns no value if all are empty, or if any other formula has an empty input.
     std::optional<QList<double>> completed(const QList<std::optional<double>> &values) const;
     /// Returns the result for \p values, which are those of inputs() in their display units. Returns no value
     /// after a division by zero, or if the magnitude of the result is 10^12 or more. Uses the constants of \p
@@ -51,7 +51,7 @@ public:
     /// Gives the calculated field \p fieldKey of \p tracker the typed formula \p text.
     ///
     /// The formula refers to each field by its key and a unit. That is the display unit, unless the name is
-    /// followed by another one, as in `Height[m]`.
+    /// followed by another one, as in `Distance[km]`. A BMI keeps the units of its current formula.
     ///
     /// A text without a field is a constant in CalculatedField::unit. It applies from \p from, or corrects
     /// the latest value if that is null. The first value of a constant applies to all days.
@@ -62,7 +62,7 @@ public:
                                    const QLocale &locale, QDate from = {});
     /// Returns the formula or the latest constant of \p field in the form that setFormula() accepts.
     static QString formulaText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale);
-    /// Works like formulaText(), but names no units; see unitsText().
+    /// Works like formulaText(), but also omits the units that a BMI keeps.
     static QString plainFormulaText(const Tracker &tracker, CalculatedField field, const QLocale &locale);
     /// Lists the units in which \p formula reads its fields, such as `Weight in kg, Height in m`.
     static QString unitsText(const Tracker &tracker, const QString &formula);
