@@ -6,8 +6,13 @@
 #include "app/server/trackers/readingrequest.h"
 #include "models/entry/entry.h"
 #include "sync/internal/protocol/fingerprint.h"
+#include "sync/internal/protocol/recordmessages.h"
 
+#include <QSet>
+
+#include <algorithm>
 #include <array>
+#include <limits>
 
 namespace daybook::server {
 
@@ -47,6 +52,15 @@ bool runInTransaction(Database &database, const std::function<void(Transaction &
     return false;
 }
 
+/// Only the operation IDs of sensors, phones and their companion records contain "#".
+bool isSenderKey(const QByteArray &packedKey) { return unpackKey(packedKey).contains('#'); }
+
+/// The operation IDs of computers are UUIDs of version 7.
+bool isComputerKey(const QByteArray &packedKey)
+{
+    return QUuid::fromString(QLatin1StringView(unpackKey(packedKey))).data3 >> 12 == 7;
+}
+
 /// Copies the records of one account that only the replaced database has.
 class EntryCarrier
 {
@@ -61,12 +75,12 @@ public:
     {
     }
 
-    /// Returns the number of copied entries, without tombstones.
-    qint64 run()
+    /// Returns the number of copied entries, without tombstones, or nothing if there is no record to copy.
+    std::optional<qint64> run()
     {
         const QList<RecordId> ids = findSenderRecords();
         if (ids.isEmpty() || !ensureAccount())
-            return 0;
+            return std::nullopt;
         const qint64 lastChange =
             AccountState::read(m_transaction, m_actorId).value_or(AccountState()).lastChange;
         m_records.lock();
@@ -99,34 +113,61 @@ private:
         return record;
     }
 
-    /// Returns the missing or outdated records that a sender without a database has written last.
+    /// Returns the missing records that a sender without a database has created, and the outdated records
+    /// that it has written last.
     QList<RecordId> findSenderRecords() const
     {
+        const QSet<RecordId> created = findCreatedBySenders();
         QList<RecordId> ids;
         Rows rows = m_transaction.execute(
-            "SELECT r.record_id, r.last_operation_id, o.fingerprint FROM replaced.records r"
+            "SELECT r.record_id, r.last_operation_id FROM replaced.records r"
             " LEFT JOIN main.records n ON n.actor_id = r.actor_id AND n.record_id = r.record_id"
-            " LEFT JOIN replaced.idempotency_records o ON o.actor_id = r.actor_id"
-            "  AND o.operation_id = r.last_operation_id AND o.operation_type = ?"
             " WHERE r.actor_id = ? AND (n.record_id IS NULL OR (n.version < r.version AND NOT n.deleted"
             "  AND n.collection = r.collection AND n.fields <> r.fields)) ORDER BY r.change_number",
-            {int(OperationType::Create), m_actorId});
+            {m_actorId});
         while (rows.next()) {
             const std::optional<RecordId> id = unpackRecordId(rows.bytes(0));
-            // Only the operation IDs of sensors, phones and their companion records contain "#".
-            if (id && (unpackKey(rows.bytes(1)).contains('#') ||
-                       (!rows.isNull(2) && isCompletedDraft(*id, rows.bytes(2)))))
+            if (id && (created.contains(*id) || isSenderKey(rows.bytes(1))))
                 ids += *id;
         }
         return ids;
     }
 
-    /// Returns whether the server has filled in the fields. The fingerprint then covers only the request.
-    bool isCompletedDraft(const RecordId &id, const QByteArray &createFingerprint) const
+    /// Returns the missing records that come from such a sender, also if a computer has changed them since.
+    QSet<RecordId> findCreatedBySenders() const
     {
-        const std::optional<StoredRecord> record = findReplaced(id);
-        return record && createFingerprint != fingerprint(record->collection, {OperationType::Create, id,
-                                                                               record->resource.fields});
+        QSet<RecordId> ids;
+        Rows rows = m_transaction.execute(
+            "SELECT o.record_id, o.operation_id, o.operation_type = ? AND r.collection = ?, o.fingerprint,"
+            " o.response_body FROM replaced.idempotency_records o"
+            " JOIN replaced.records r ON r.actor_id = o.actor_id AND r.record_id = o.record_id"
+            " LEFT JOIN main.records n ON n.actor_id = o.actor_id AND n.record_id = o.record_id"
+            " WHERE o.actor_id = ? AND o.response_status < 300 AND n.record_id IS NULL",
+            {int(OperationType::Create), entryCollection().name, m_actorId});
+        while (rows.next()) {
+            const std::optional<RecordId> id = unpackRecordId(rows.bytes(0));
+            if (id &&
+                (isSenderKey(rows.bytes(1)) ||
+                 (rows.flag(2) && mayBeCompletedDraft(*id, rows.bytes(1), rows.bytes(3), rows.bytes(4)))))
+                ids += *id;
+        }
+        return ids;
+    }
+
+    /// Returns false if the request that created the entry \p id had all its fields, as that of a computer
+    /// does. The fingerprint of `POST /v1/entries` covers only the request.
+    bool mayBeCompletedDraft(const RecordId &id, const QByteArray &packedKey,
+                             const QByteArray &createFingerprint, const QByteArray &response) const
+    {
+        const auto isCompleted = [&](const Fields &fields) {
+            return createFingerprint != fingerprint(entryCollection(), {OperationType::Create, id, fields});
+        };
+        if (const auto first = decodeRecord(entryCollection(), response); first && !first->fields.isEmpty())
+            return isCompleted(first->fields);
+        // The response has expired, or a deletion has emptied it. In doubt, an edited entry is kept.
+        const std::optional<StoredRecord> current = findReplaced(id);
+        return current &&
+               (current->deleted ? !isComputerKey(packedKey) : isCompleted(current->resource.fields));
     }
 
     /// Returns false if the account is missing, and another account has its username.
@@ -185,6 +226,48 @@ private:
     RecordRepository m_records;
 };
 
+/// Returns whether the replaced database has all changes that the backup has for the account.
+bool isBackupAncestor(Transaction &transaction, qint64 actorId)
+{
+    return !transaction
+                .execute("SELECT 1 FROM main.account_state a WHERE actor_id = ? AND last_change > 0"
+                         " AND NOT EXISTS (SELECT 1 FROM main.history h JOIN replaced.history"
+                         "  USING (actor_id, change_number, tag)"
+                         "  WHERE h.actor_id = a.actor_id AND h.change_number = a.last_change)",
+                         {actorId})
+                .next();
+}
+
+/// Copies the account's checkpoints up to the first discarded change, and gives the copied records their
+/// former change numbers. A computer with an earlier state of such a record then gets no conflict.
+void continueHistory(Transaction &transaction, qint64 actorId)
+{
+    qint64 firstDiscarded = std::numeric_limits<qint64>::max();
+    for (Rows rows = transaction.execute(
+             "SELECT r.change_number, r.version = coalesce(n.version, 0) + 1 FROM replaced.records r"
+             " LEFT JOIN main.records n ON n.actor_id = r.actor_id AND n.record_id = r.record_id"
+             " WHERE r.actor_id = ? AND (n.version, n.fields) IS NOT (r.version, r.fields)",
+             {actorId});
+         rows.next();) {
+        if (!rows.flag(1))
+            return; // The record has several discarded changes, and only the number of the last is known.
+        firstDiscarded = std::min(firstDiscarded, rows.integer(0));
+    }
+    // The numbers pass through negative values, because they must be unique after each row.
+    for (const char *sql :
+         {"UPDATE main.records AS n SET change_number = -r.change_number FROM replaced.records r"
+          " WHERE n.actor_id = ? AND r.actor_id = n.actor_id AND r.record_id = n.record_id"
+          " AND r.version = n.version AND r.change_number <> n.change_number",
+          "UPDATE main.records SET change_number = -change_number WHERE actor_id = ? AND change_number < 0",
+          "UPDATE main.account_state AS a SET last_change ="
+          " (SELECT coalesce(max(change_number), 0) FROM main.records WHERE actor_id = a.actor_id)"
+          " WHERE actor_id = ?"})
+        transaction.execute(sql, {actorId});
+    transaction.execute("INSERT OR IGNORE INTO main.history SELECT * FROM replaced.history"
+                        " WHERE actor_id = ? AND change_number < ?",
+                        {actorId, firstDiscarded});
+}
+
 /// Returns one line of text for each account with copied entries.
 QStringList carryOverEntries(Transaction &transaction, Database &replaced, const Schema &schema)
 {
@@ -192,8 +275,13 @@ QStringList carryOverEntries(Transaction &transaction, Database &replaced, const
     Rows accounts = transaction.execute(
         "SELECT actor_id, username FROM replaced.accounts WHERE password_hash <> '' ORDER BY username");
     while (accounts.next()) {
-        if (const qint64 count = EntryCarrier(transaction, replaced, schema, accounts.integer(0)).run())
-            lines += u"  %1: %2"_s.arg(accounts.text(1), QString::number(count));
+        const qint64 actorId = accounts.integer(0);
+        const bool isAncestor = isBackupAncestor(transaction, actorId);
+        const std::optional<qint64> count = EntryCarrier(transaction, replaced, schema, actorId).run();
+        if (count && isAncestor)
+            continueHistory(transaction, actorId);
+        if (count > 0)
+            lines += u"  %1: %2"_s.arg(accounts.text(1), QString::number(*count));
     }
     if (!lines.isEmpty())
         lines.prepend(u"Kept entries from sensors, phones and scripts, by account:"_s);

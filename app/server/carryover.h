@@ -11,8 +11,9 @@ namespace daybook::server {
 /// Both must have the current schema, and no other process may use them.
 ///
 /// These changes are the passwords, the disabled state of accounts, the add-only tokens, and the entries from
-/// senders without a database: sensors, phones and `POST /v1/entries`. An entry brings its idempotency keys,
-/// and also its tracker and its account if they are missing.
+/// senders without a database: sensors, phones and `POST /v1/entries`. An entry that the backup lacks
+/// keeps its later edits or its deletion. An entry brings its idempotency keys, and also its tracker and its
+/// account if they are missing.
 ///
 /// \returns lines of text that describe the kept entries, and the changes that \p restoredPath still lacks.
 /// After a failure, either the entries or the credentials may have been copied.

@@ -115,6 +115,106 @@ private Q_SLOTS:
         QCOMPARE(entries(), expected);
     }
 
+    void keepsLaterEntryThatDeviceHasChanged_data()
+    {
+        QTest::addColumn<QByteArray>("target");
+        QTest::addColumn<bool>("isDeleted");
+        QTest::addColumn<bool>("isExpired");
+        for (const char *target : {"/v1/readings", "/v1/phone/entries", "/v1/entries"}) {
+            QTest::addRow("%s edited", target) << QByteArray(target) << false << false;
+            QTest::addRow("%s edited long ago", target) << QByteArray(target) << false << true;
+            QTest::addRow("%s deleted", target) << QByteArray(target) << true << false;
+        }
+    }
+
+    void keepsLaterEntryThatDeviceHasChanged()
+    {
+        QFETCH(const QByteArray, target);
+        QFETCH(const bool, isDeleted);
+        QFETCH(const bool, isExpired);
+        const auto post = [&](const TestAccount &device) {
+            if (target == "/v1/readings")
+                return postReading(m_sensor, "second", "Water");
+            const bool isScript = target == "/v1/entries";
+            const TestAccount sender =
+                isScript ? device : pairPhone(*m_fixture, createPairing(*m_fixture, device));
+            const QByteArray body =
+                isScript ? simpleEntryJson(entryOne) : phoneEntryJson(entryOne, "Water value 1");
+            return m_fixture->send(keyedRequest(sender, "k", "POST", target, body)).status;
+        };
+        QCOMPARE(storeTracker(*m_fixture, m_ann, testtrackers::simple("Water")), 201);
+        QCOMPARE(post(m_ann), 201);
+        QVERIFY(changeNewestEntry(isDeleted));
+        if (isExpired)
+            m_fixture->executeSql(u"UPDATE idempotency_records SET response_expires_at = 0"_s);
+        QVERIFY(m_fixture->service().purge());
+        const QString query =
+            u"SELECT hex(record_id), deleted, fields FROM records WHERE collection = 'entries' ORDER BY 1"_s;
+        const QString expected = m_fixture->querySql(query);
+
+        for (int restoreCount = 0; restoreCount < 2; ++restoreCount) {
+            QVERIFY(restore());
+            QCOMPARE(m_fixture->querySql(query), expected);
+            QCOMPARE(post(signInAs("ann")), isExpired ? 410 : 201);
+            QCOMPARE(m_fixture->querySql(query), expected);
+        }
+    }
+
+    void keepsCheckpointsOnlyBeforeDiscardedChange_data()
+    {
+        QTest::addColumn<bool>("isEditedAgain");
+        QTest::newRow("one change") << false;
+        QTest::newRow("two changes of a record") << true;
+    }
+
+    void keepsCheckpointsOnlyBeforeDiscardedChange()
+    {
+        QFETCH(const bool, isEditedAgain);
+        const auto readFeed = [this](const QByteArray &checkpoint) {
+            ServerRequest request = authenticated(jsonRequest("GET", "/v1/changes", {}), signInAs("ann"));
+            if (!checkpoint.isEmpty())
+                request.headers.emplaceBack("Daybook-Checkpoint", checkpoint);
+            return m_fixture->send(request);
+        };
+        QCOMPARE(postReading(m_sensor, "second", "Weight"), 201);
+        const QByteArray beforeEdit = headerValue(readFeed({}), "Daybook-Checkpoint");
+        QVERIFY(changeNewestEntry(false));
+        QCOMPARE(m_fixture->send(makeRequest(create("k", "5"), m_ann)).status, 201);
+        const QByteArray discarded = headerValue(readFeed({}), "Daybook-Checkpoint");
+        if (isEditedAgain)
+            QVERIFY(changeNewestEntry(false));
+        QCOMPARE(postReading(m_sensor, "third", "Weight"), 201);
+        QVERIFY(restore());
+        QCOMPARE(readFeed(discarded).status, 409);
+        if (!isEditedAgain)
+            QCOMPARE(readFeed(beforeEdit).status, 200);
+        QCOMPARE(postReading(m_sensor, "fourth", "Weight"), 201);
+        QCOMPARE(readFeed({}).body.count("\"values\""), 4);
+    }
+
+    void discardsEditsOfDevice()
+    {
+        const QString expected = storedEntries(*m_fixture).constFirst().note;
+        QVERIFY(changeNewestEntry(false));
+        QCOMPARE(m_fixture->send(makeRequest(create("k", "5"), m_ann)).status, 201);
+        QVERIFY(changeNewestEntry(false));
+        QVERIFY(restore());
+        QCOMPARE(entries().size(), 1);
+        QCOMPARE(storedEntries(*m_fixture).constFirst().note, expected);
+    }
+
+    /// Without a tombstone, another computer that still has the entry uploads it again.
+    void discardsDeletionOfLaterEntryOfDevice()
+    {
+        QCOMPARE(
+            m_fixture->send(makeRequest(create("019b0000-0000-7000-8000-000000000001", "5"), m_ann)).status,
+            201);
+        QVERIFY(changeNewestEntry(true));
+        QVERIFY(m_fixture->service().purge());
+        QVERIFY(restore());
+        QCOMPARE(m_fixture->send(makeRequest(read(), signInAs("ann"))).status, 404);
+    }
+
     void bringsBackReadingThatDeviceHasDeleted()
     {
         const QStringList expected = entries();
@@ -249,6 +349,21 @@ private:
         auto report = restoreDatabase(m_fixture->options, m_backup, m_fixture->clock, [] { return false; });
         m_fixture->start();
         return report;
+    }
+
+    /// Deletes the entry with the latest change on Ann's computer, or edits its note.
+    bool changeNewestEntry(bool isDeletion)
+    {
+        StoredRecord newest;
+        for (const auto &[username, record] : m_fixture->records()) {
+            if (record.collection.name == entryCollection().name && record.changeNumber > newest.changeNumber)
+                newest = record;
+        }
+        const Step deletion = remove("d", "\"1\"", newest.resource.id.toString().toLatin1());
+        if (isDeletion)
+            return m_fixture->send(makeRequest(deletion, m_ann)).status == 204;
+        newest.resource.fields.set(u"note"_s, u"edited"_s);
+        return storeRecord(*m_fixture, m_ann, newest.toRecord()) == 200;
     }
 
     TestAccount signInAs(const char *username)
