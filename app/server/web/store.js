@@ -41,6 +41,13 @@ const sessionIn = ({settings}) => resultOf(settings.get('session'));
 /** @type {(stores: Stores) => Promise<Record<string, string>>} */
 const usernamesIn = async ({settings}) => await resultOf(settings.get('usernames')) ?? {};
 
+/** @type {(stores: Stores, accountId: string) => Promise<void>} */
+async function removeUsername(stores, accountId) {
+  const usernames = await usernamesIn(stores);
+  delete usernames[accountId];
+  stores.settings.put(usernames, 'usernames');
+}
+
 export const loadSession = () => read(sessionIn);
 
 /** @type {(session: Session) => string[]} */
@@ -228,14 +235,26 @@ export function replaceEntry(entry, next) {
 // --- Lost accounts ---
 
 /**
- * Returns the ids of the other accounts on this phone that have the username of `session`. Like the server, ignores case.
+ * Returns the other accounts on this phone that the server may have lost. Like the server, ignores the case of usernames.
  * @param {Session} session
  */
-export async function loadNamesakeIds({accountId, username}) {
+export async function loadEarlierAccounts(session) {
   /** @param {string} name */
   const keyOf = name => name.normalize('NFKC').toUpperCase().toLowerCase();
-  const usernames = await read(usernamesIn);
-  return Object.keys(usernames).filter(id => id !== accountId && keyOf(usernames[id]) === keyOf(username));
+  return Object.entries(await read(usernamesIn))
+    .filter(([accountId]) => !ownedAccountIds(session).includes(accountId))
+    .map(([accountId, username]) => ({accountId, isNamesake: keyOf(username) === keyOf(session.username)}));
+}
+
+/**
+ * Forgets the username of an earlier account, so that no other account can claim its entries.
+ * @param {string} accountId
+ */
+export function forgetUsername(accountId) {
+  return write(async stores => {
+    if ((await sessionIn(stores))?.accountId !== accountId) // Another tab may have paired it again.
+      await removeUsername(stores, accountId);
+  });
 }
 
 /**
@@ -274,9 +293,7 @@ async function eraseAccount(stores, accountId) {
   for (const key of await resultOf(stores.records.index('byState').getAllKeys(startingWith(accountId))))
     stores.records.delete(key);
   stores.drafts.delete(startingWith(accountId));
-  const usernames = await usernamesIn(stores);
-  delete usernames[accountId];
-  stores.settings.put(usernames, 'usernames');
+  await removeUsername(stores, accountId);
 }
 
 /**

@@ -197,14 +197,18 @@ async function downloadTrackers(session) {
 
 /**
  * Stores which earlier accounts with the username of `session` the server has lost. The name of a deleted account
- * can now belong to another user.
+ * can now belong to another user, and the server can later lose its record of the deletion.
  * @param {Session} session
  */
 async function findLostAccounts(session) {
   const lostAccountIds = [...session.lostAccountIds ?? []];
-  for (const accountId of (await store.loadNamesakeIds(session)).filter(id => !lostAccountIds.includes(id))) {
+  for (const {accountId, isNamesake} of await store.loadEarlierAccounts(session)) {
     const {status, json} = await send(session, 'GET', `accounts/${accountId}`);
-    if (status === 200 && json.isLost) {
+    if (status !== 200)
+      continue;
+    if (!json.isLost) {
+      await store.forgetUsername(accountId);
+    } else if (isNamesake) {
       lostAccountIds.push(accountId);
       await store.updateSession(session, {lostAccountIds});
     }

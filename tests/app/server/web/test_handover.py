@@ -117,20 +117,54 @@ class HandoverTest(PhoneTestCase):
         self.phone.expect_texts('#account', ['cleo'])
         self.expect_nothing_private()
 
-    def test_new_owner_of_deleted_username_gets_nothing(self):
-        self.phone.record('71\t\tSecret')
-        self.server.run('account', 'remove', '--username', 'ann', '--yes')
-        namesake = Computer(self.folder / 'new', self.server, 'ann')
+    def pair_new_ann(self, folder_name):
+        namesake = Computer(self.folder / folder_name, self.server, 'ann')
         namesake('tracker', 'add', 'Weight', '--field', 'Weight:kg:1')
         self.phone.pair(namesake.link())
         self.phone.expect_idle()
-        self.assertEqual(self.phone.texts('#accounts *, #entries *'), [])
 
-    def test_only_same_username_gets_entries_of_lost_database(self):
-        self.phone.record('71\t\tSecret')
+    def lose_database(self):
         self.server.stop()
         self.server.erase_database()
         self.server.start()
+
+    def test_new_owner_of_deleted_username_gets_nothing(self):
+        self.phone.record('71\t\tSecret')
+        self.server.run('account', 'remove', '--username', 'ann', '--yes')
+        self.phone.sync()
+        self.expect_signed_out()
+        self.phone.expect_text('#revoked', 'If the account was deleted')
+        self.pair_new_ann('second')
+        self.assertEqual(self.phone.texts('#accounts *, #entries *'), [])
+
+        self.phone.record(60)
+        self.lose_database()
+        self.pair_new_ann('third')
+        self.phone.expect_texts('#accounts summary', ['Entries of the earlier account ann on this phone: 1'])
+        saved = self.save_file().read_text()
+        self.assertEqual(len(json.loads(saved)['entries']), 1)
+        self.assertNotIn('Secret', saved)
+
+    def test_account_that_existed_beside_another_is_never_offered(self):
+        self.phone.record('71\t\tSecret')
+        self.phone.pair(self.add_account('cleo').link())
+        self.phone.expect_idle()
+        self.lose_database()
+        self.pair_new_ann('second')
+        self.assertEqual(self.phone.texts('#accounts *, #entries *'), [])
+
+    def test_account_that_paired_again_is_offered_after_lost_database(self):
+        self.phone.record(71)
+        for computer in self.add_account('cleo'), self.computer:
+            self.phone.pair(computer.link())
+            self.phone.expect_idle()
+        self.lose_database()
+        self.pair_new_ann('second')
+        self.phone.expect_text('summary', 'on this phone: 1')
+
+    def test_only_same_username_gets_entries_of_lost_database(self):
+        self.phone.record('71\t\tSecret')
+        self.lose_database()
         self.phone.pair(self.add_account('cleo').link())
         self.phone.expect_idle()
         self.expect_nothing_private()
