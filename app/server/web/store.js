@@ -235,15 +235,14 @@ export function replaceEntry(entry, next) {
 // --- Lost accounts ---
 
 /**
- * Returns the other accounts on this phone that the server may have lost. Like the server, ignores the case of usernames.
+ * Returns the ids of the other accounts on this phone that have the username of `session`. Like the server, ignores case.
  * @param {Session} session
  */
-export async function loadEarlierAccounts(session) {
+export async function loadNamesakeIds({accountId, username}) {
   /** @param {string} name */
   const keyOf = name => name.normalize('NFKC').toUpperCase().toLowerCase();
-  return Object.entries(await read(usernamesIn))
-    .filter(([accountId]) => !ownedAccountIds(session).includes(accountId))
-    .map(([accountId, username]) => ({accountId, isNamesake: keyOf(username) === keyOf(session.username)}));
+  const usernames = await read(usernamesIn);
+  return Object.keys(usernames).filter(id => id !== accountId && keyOf(usernames[id]) === keyOf(username));
 }
 
 /**

@@ -202,13 +202,13 @@ async function downloadTrackers(session) {
  */
 async function findLostAccounts(session) {
   const lostAccountIds = [...session.lostAccountIds ?? []];
-  for (const {accountId, isNamesake} of await store.loadEarlierAccounts(session)) {
+  for (const accountId of (await store.loadNamesakeIds(session)).filter(id => !lostAccountIds.includes(id))) {
     const {status, json} = await send(session, 'GET', `accounts/${accountId}`);
     if (status !== 200)
       continue;
     if (!json.isLost) {
       await store.forgetUsername(accountId);
-    } else if (isNamesake) {
+    } else {
       lostAccountIds.push(accountId);
       await store.updateSession(session, {lostAccountIds});
     }

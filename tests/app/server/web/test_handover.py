@@ -145,13 +145,13 @@ class HandoverTest(PhoneTestCase):
         self.assertEqual(len(json.loads(saved)['entries']), 1)
         self.assertNotIn('Secret', saved)
 
-    def test_account_that_existed_beside_another_is_never_offered(self):
+    def test_entries_of_lent_phone_are_offered_after_lost_database(self):
         self.phone.record('71\t\tSecret')
         self.phone.pair(self.add_account('cleo').link())
         self.phone.expect_idle()
         self.lose_database()
         self.pair_new_ann('second')
-        self.assertEqual(self.phone.texts('#accounts *, #entries *'), [])
+        self.phone.expect_texts('#accounts summary', ['Entries of the earlier account ann on this phone: 1'])
 
     def test_account_that_paired_again_is_offered_after_lost_database(self):
         self.phone.record(71)
