@@ -98,6 +98,16 @@ Writer openWithHooks(WriterFactory open, const QString &path, bool usesTransacti
     return writer;
 }
 
+/// Completes a checkpoint even if the connections of Daybook omit theirs.
+bool runUnguardedCheckpoint(const QString &path)
+{
+    sqlite3 *connection = nullptr;
+    sqlite3_open(qUtf8Printable(path), &connection);
+    const int code = sqlite3_exec(connection, "PRAGMA wal_checkpoint", nullptr, nullptr, nullptr);
+    sqlite3_close(connection);
+    return code == SQLITE_OK;
+}
+
 QByteArray firstValue(const QString &path, const char *sql)
 {
     const auto database = server::Database::open(path, server::Database::OpenMode::ReadOnly).value();
@@ -143,7 +153,10 @@ private Q_SLOTS:
             const auto save = [&] { savedCount += int(saver("INSERT INTO saved VALUES (randomblob(200))")); };
             save();
 
-            hooks.onLocking = save;
+            hooks.onLocking = [&] {
+                save();
+                QVERIFY(runUnguardedCheckpoint(path));
+            };
             hooks.onHeaderRead = save;
             if (isServer)
                 QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"database is locked"_s));

@@ -17,12 +17,14 @@ namespace {
 // The bytes that SQLite locks; see https://www.sqlite.org/walformat.html.
 constexpr FileLock::Range sqliteSharedRange{0x40000002, 510}; ///< in the database
 constexpr FileLock::Range sqliteFirstReadMark{123};           ///< in the WAL index; a checkpoint needs it
+constexpr FileLock::Range sqliteLastReadMark{127};            ///< a restart of the WAL needs it
 constexpr FileLock::Range sqliteWalIndexInUse{128};
 
 // The bytes of this class lie beyond the largest database, because locks are mandatory on Windows.
 constexpr FileLock::Range writerByte{qint64(1) << 60};
+constexpr FileLock::Range checkpointByte{writerByte.offset + 1};
 /// Each running computer has one of these bytes. A process that cannot read the boot id uses the first.
-constexpr FileLock::Range computerBytes{writerByte.offset + 1, (qint64(1) << 32) + 1};
+constexpr FileLock::Range computerBytes{checkpointByte.offset + 1, (qint64(1) << 32) + 1};
 
 /// Returns true if another computer than the owner of the byte at \p offset has locked its byte.
 bool hasOtherComputer(const FileLock &file, qint64 offset)
@@ -103,6 +105,29 @@ bool DatabaseLock::tryLockForWriting(Milliseconds timeout)
 }
 
 void DatabaseLock::unlockForWriting() { m_database.unlock(writerByte); }
+
+qint64 DatabaseLock::walFrameCount() const
+{
+#ifdef Q_OS_UNIX
+    constexpr qint64 frameCountOffset = 16;
+    if (m_walIndex)
+        return m_walIndex->readNumber(frameCountOffset);
+#endif
+    return 0;
+}
+
+void DatabaseLock::unlockForCheckpoint(const std::function<void()> &checkpoint)
+{
+    const bool isOnlyCheckpoint = m_database.tryLock(checkpointByte, FileLock::Mode::Exclusive);
+    unlockForWriting();
+    if (isOnlyCheckpoint && m_walIndex->tryLock(sqliteLastReadMark, FileLock::Mode::Shared)) {
+        checkpoint();
+        m_walIndex->unlock(sqliteLastReadMark);
+    }
+    m_database.unlock(checkpointByte);
+}
+
+bool DatabaseLock::isCheckpointRunning() const { return m_database.isLockedByOthers(checkpointByte); }
 
 void DatabaseLock::lockForReading()
 {

@@ -6,6 +6,7 @@
 
 #include <QSysInfo>
 
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -15,9 +16,9 @@ namespace daybook {
 ///
 /// - On Unix, a process loses SQLite's locks when any of its code closes a descriptor of the database, as a
 ///   file dialog does. Another process would then delete the WAL, or write at the same time.
-/// - Before version 3.51.3, a checkpoint can lose commits if another connection writes meanwhile; see
-///   https://www.sqlite.org/wal.html#walresetbug. SQLite runs its checkpoints after it has released its write
-///   lock, but within the COMMIT statement, so the write lock of this class covers them.
+/// - Before version 3.51.3, a checkpoint can lose commits if a writer restarts the WAL meanwhile; see
+///   https://www.sqlite.org/wal.html#walresetbug. A checkpoint must therefore hold the write lock of this
+///   class, as an automatic one within COMMIT does, or run in unlockForCheckpoint().
 /// - Two computers can open a file on a network file system, but cannot share the memory of its WAL index.
 ///
 /// Windows needs only the write lock. The other functions have no effect there.
@@ -38,10 +39,19 @@ public:
     /// own exclusive lock. Returns false if another connection stays open for \p timeout.
     bool tryLockExclusively(Milliseconds timeout = {});
 
-    /// Takes the write lock, which every transaction that writes and every checkpoint must hold. Returns
-    /// false if another connection holds it for \p timeout.
+    /// Takes the write lock, which every transaction that writes must hold. Returns false if another
+    /// connection holds it for \p timeout.
     bool tryLockForWriting(Milliseconds timeout = {});
     void unlockForWriting();
+
+    /// Returns the number of frames in the WAL, or 0 unless protectWal() is in effect.
+    qint64 walFrameCount() const;
+    /// Releases the write lock, and then calls \p checkpoint unless another checkpoint is running. Meanwhile,
+    /// other connections can append to the WAL, but cannot restart it. Requires protectWal().
+    void unlockForCheckpoint(const std::function<void()> &checkpoint);
+    /// Returns true if another connection is in unlockForCheckpoint(). None can enter it while the caller
+    /// holds the write lock.
+    bool isCheckpointRunning() const;
 
     /// Keeps later checkpoints from overwriting the pages that a long read needs. Call this before the read.
     /// Has no effect while a checkpoint is running; the read then relies on the lock of SQLite alone.

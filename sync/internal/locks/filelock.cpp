@@ -116,6 +116,12 @@ bool FileLock::isReplaced(const QString &path) const
            !refersTo(m_descriptor, file);
 }
 
+quint32 FileLock::readNumber(qint64 offset) const
+{
+    quint32 number = 0;
+    return ::pread(m_descriptor, &number, sizeof number, offset) == sizeof number ? number : 0;
+}
+
 bool FileLock::tryLock(Range range, Mode mode)
 {
     struct flock request = toLockRequest(range, mode == Mode::Shared ? F_RDLCK : F_WRLCK);

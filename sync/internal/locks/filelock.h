@@ -30,6 +30,11 @@ public:
     /// cannot replace an open file.
     bool isReplaced(const QString &path) const;
 
+#ifdef Q_OS_UNIX
+    /// Returns the number in native byte order at \p offset of the file, or 0 on failure.
+    quint32 readNumber(qint64 offset) const;
+#endif
+
     /// Returns false if another object holds a conflicting lock. Never waits.
     bool tryLock(Range range, Mode mode);
     void unlock(Range range);

@@ -25,6 +25,7 @@ namespace {
 
 constexpr QLatin1StringView temporaryFileSuffix(".new-");
 constexpr qint64 walHeaderSize = 32;
+constexpr qint64 framesPerCheckpoint = 1000; // SQLite's default
 constexpr QFileDevice::Permissions ownerOnlyFile = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr QFileDevice::Permissions ownerOnlyFolder = ownerOnlyFile | QFileDevice::ExeOwner;
 
@@ -304,8 +305,20 @@ Result<void> Connection::configure()
     if (m_access == Access::ReadWrite) {
         TRY(userVersion()); // If the journal mode has changed, the next read creates the WAL index.
         m_lock->protectWal();
+        // An automatic checkpoint keeps the write lock, so a save would wait for its two flushes.
+        if (!isWindows)
+            TRY(execute(*this, u"PRAGMA wal_autocheckpoint = 0"_s));
     }
     return {};
+}
+
+void Connection::finishWrite()
+{
+    if (m_lock->walFrameCount() < framesPerCheckpoint)
+        return m_lock->unlockForWriting();
+    // The next commit repeats a checkpoint that fails.
+    m_lock->unlockForCheckpoint(
+        [this] { QSqlQuery(m_database).exec(u"PRAGMA main.wal_checkpoint(PASSIVE)"_s); });
 }
 
 Result<void> Connection::leaveWalMode()

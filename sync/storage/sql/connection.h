@@ -99,6 +99,8 @@ private:
     static Result<std::unique_ptr<Connection>> openExisting(const QString &path, int maximumVersion);
     static Result<void> createDatabaseFile(const QString &path, const Initializer &initialize);
     Result<void> configure();
+    /// Releases the write lock after a commit, and runs a checkpoint if the WAL is long.
+    void finishWrite();
     /// Converts the error of a statement like fromSqlError(), and updates ioStatus().
     Error handleError(const QSqlError &sqlError, int systemError);
     /// Fails if the connection reads without locks, and another process has modified the file.

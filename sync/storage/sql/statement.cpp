@@ -104,7 +104,7 @@ Statement::~Statement()
 {
     m_query.finish();
     if (m_hasWriteLock && !m_connection.m_writeStatus) // A Transaction keeps the lock of its BEGIN statement.
-        m_connection.m_lock->unlockForWriting();
+        m_connection.finishWrite();
     m_connection.cachePrepared(m_sql, std::move(m_query));
 }
 
@@ -137,7 +137,9 @@ Result<void> Statement::executeWithWriteLock()
 {
     if (!m_connection.m_lock->tryLockForWriting())
         return busyError();
-    Result<void> result = toResult(m_query.exec());
+    const bool mustWait =
+        m_sql.startsWith("PRAGMA wal_checkpoint"_L1) && m_connection.m_lock->isCheckpointRunning();
+    Result<void> result = mustWait ? busyError() : toResult(m_query.exec());
     m_hasWriteLock = result.has_value();
     if (!m_hasWriteLock)
         m_connection.m_lock->unlockForWriting();

@@ -57,7 +57,7 @@ Result<void> Transaction::insert(const InsertSql &sql, const QVariantList &value
 Result<void> Transaction::commit()
 {
     TRY(execute(*m_connection, u"COMMIT"_s));
-    m_connection->m_lock->unlockForWriting();
+    m_connection->finishWrite();
     m_connection->m_inserts.clear();
     std::exchange(m_connection, nullptr)->m_writeStatus.reset();
     return {};

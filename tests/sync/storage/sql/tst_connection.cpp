@@ -224,6 +224,19 @@ private Q_SLOTS:
         QCOMPARE(count().value(), 62);
     }
 
+    void walStaysSmallWhileWriting()
+    {
+        const auto connection = openEntries(m_path).value();
+        const auto write = [&connection](Transaction &) {
+            return execute(*connection,
+                           QStringLiteral("REPLACE INTO meta VALUES ('big', hex(randomblob(500000)))"));
+        };
+        for (int megabytes = 0; megabytes < 20; ++megabytes) {
+            QVERIFY(runInTransaction(*connection, write).has_value());
+            QVERIFY(QFileInfo(m_path + QStringLiteral("-wal")).size() < 7'000'000);
+        }
+    }
+
     void secondWriterGetsStoreBusy()
     {
         const auto first = openEntries(m_path);
