@@ -1,5 +1,6 @@
 #include "app/server/carryover.h"
 
+#include "app/server/records/recorddraft.h"
 #include "app/server/records/recordrepository.h"
 #include "app/server/storage/lostaccounts.h"
 #include "app/server/storage/storedids.h"
@@ -147,7 +148,7 @@ private:
         while (rows.next()) {
             const std::optional<RecordId> id = unpackRecordId(rows.bytes(0));
             if (id &&
-                (isSenderKey(rows.bytes(1)) ||
+                (isSenderKey(rows.bytes(1)) || rows.bytes(3).endsWith(entryRequestMark) ||
                  (rows.flag(2) && mayBeCompletedDraft(*id, rows.bytes(1), rows.bytes(3), rows.bytes(4)))))
                 ids += *id;
         }
@@ -155,7 +156,8 @@ private:
     }
 
     /// Returns false if the request that created the entry \p id had all its fields, as that of a computer
-    /// does. The fingerprint of `POST /v1/entries` covers only the request.
+    /// does. Version 3.0 has stored the fingerprint of `POST /v1/entries` without the entryRequestMark, but
+    /// it covers only the request.
     bool mayBeCompletedDraft(const RecordId &id, const QByteArray &packedKey,
                              const QByteArray &createFingerprint, const QByteArray &response) const
     {

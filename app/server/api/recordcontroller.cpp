@@ -53,7 +53,7 @@ RecordOperation draftOperation(const Actor &actor, const QByteArray &key, const 
                               .request = {.id = draft.id},
                               .fingerprint = contentHash(draft.requested)};
     switch (draft.origin) {
-    case RecordDraft::Origin::Device: break;
+    case RecordDraft::Origin::Device: operation.fingerprint += entryRequestMark; break;
     case RecordDraft::Origin::Sensor:
         // Two sensors may both use the date as their key. The separator is not a valid character in a key, so
         // a token cannot address the operations of devices either.

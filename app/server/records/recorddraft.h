@@ -13,6 +13,10 @@ namespace daybook::server {
 /// The `schemaVersion` of a request to `/v1/entries`.
 inline constexpr int entryRequestSchemaVersion = 1;
 
+/// Ends the stored fingerprint of a request to `/v1/entries`. After the entry has been deleted, nothing else
+/// distinguishes its operation from that of a computer; see carryOverChanges().
+inline constexpr QByteArrayView entryRequestMark("#entries");
+
 /// The data with which the server completes a RecordDraft.
 struct DraftContext
 {

@@ -89,6 +89,10 @@ inline QByteArray simpleEntryJson(const QByteArray &id, const QByteArray &value 
            R"(,"recordedAt":"2026-01-13T09:10:00+09:00","note":"n"})";
 }
 
+/// The fingerprint that daybook-server 3.0 stores for `simpleEntryJson(entryOne)`.
+inline constexpr QLatin1StringView
+    version3EntryFingerprint("e69f1a0cd847d0e8872fa0c381444462b4bdffc4d5c22c4cbf19eb436495d505");
+
 inline Pairing createPairing(ServiceFixture &fixture, const TestAccount &account,
                              const QStringList &grants = {QStringLiteral("trackers")})
 {

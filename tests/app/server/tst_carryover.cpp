@@ -71,14 +71,26 @@ private Q_SLOTS:
         QVERIFY(expected.last().startsWith("Water "_L1));
     }
 
+    void keepsEntryOfScript_data()
+    {
+        QTest::addColumn<bool>("isStoredByVersion3");
+        QTest::newRow("current") << false;
+        QTest::newRow("3.0") << true;
+    }
+
     void keepsEntryOfScript()
     {
+        QFETCH(const bool, isStoredByVersion3);
         const auto post = [this](const TestAccount &account) {
             return m_fixture
                 ->send(keyedRequest(account, "k", "POST", "/v1/entries", simpleEntryJson(entryOne)))
                 .status;
         };
         QCOMPARE(post(m_ann), 201);
+        if (isStoredByVersion3)
+            m_fixture->executeSql(u"UPDATE idempotency_records SET fingerprint = x'%1'"
+                                  " WHERE record_id = x'%2'"_s.arg(
+                                      version3EntryFingerprint, QString::fromLatin1(entryOne).remove(u'-')));
         const QStringList expected = entries();
         QVERIFY(restore());
         QCOMPARE(entries(), expected);
@@ -158,6 +170,24 @@ private Q_SLOTS:
             QCOMPARE(post(signInAs("ann")), isExpired ? 410 : 201);
             QCOMPARE(m_fixture->querySql(query), expected);
         }
+    }
+
+    /// A script can use the same kind of key as a computer.
+    void retryDoesNotReviveDeletedEntryOfScript()
+    {
+        const auto post = [this](const TestAccount &account) {
+            const QByteArray key = "019b0000-0000-7000-8000-000000000001";
+            return m_fixture
+                ->send(keyedRequest(account, key, "POST", "/v1/entries", simpleEntryJson(entryOne)))
+                .status;
+        };
+        const QStringList expected = entries();
+        QCOMPARE(post(m_ann), 201);
+        QVERIFY(changeNewestEntry(true));
+        QVERIFY(m_fixture->service().purge());
+        QVERIFY(restore());
+        QCOMPARE(post(signInAs("ann")), 201);
+        QCOMPARE(entries(), expected);
     }
 
     void keepsCheckpointsOnlyBeforeDiscardedChange_data()

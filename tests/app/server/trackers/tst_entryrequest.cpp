@@ -101,9 +101,7 @@ private Q_SLOTS:
     {
         const QByteArray body = simpleEntryJson(entryOne);
         QCOMPARE(post("k", body).status, 201);
-        // The fingerprint that daybook-server 3.0 stores for this request.
-        const QByteArray fingerprint =
-            QByteArray::fromHex("e69f1a0cd847d0e8872fa0c381444462b4bdffc4d5c22c4cbf19eb436495d505");
+        const QByteArray fingerprint = QByteArray::fromHex(version3EntryFingerprint.data());
         QVERIFY(
             Database::open(m_fixture->options.databaseLocation)
                 .value()
