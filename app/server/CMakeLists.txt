@@ -105,6 +105,7 @@ add_library(daybook_server_options STATIC
   trackers/entryrequest.cpp trackers/entryrequest.h
   trackers/phonerequests.cpp trackers/phonerequests.h
   trackers/readingbuilder.cpp trackers/readingbuilder.h
+  trackers/recententries.cpp trackers/recententries.h
   trackers/readingrequest.cpp trackers/readingrequest.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core

@@ -1,6 +1,7 @@
 #include "app/server/trackers/phonerequests.h"
 
 #include "app/server/trackers/entrydraft.h"
+#include "app/server/trackers/recententries.h"
 #include "models/calendar/accountsettings.h"
 #include "models/tracker/checkedentry.h"
 #include "models/tracker/payment.h"
@@ -312,44 +313,28 @@ Decoded<PhoneView> readPhoneView(const DraftContext &context)
 
 bool canRead(const DraftContext &context) { return !context.grants || context.grants->contains(readGrant); }
 
-/// Returns the newest entries of \p tracker up to the end of \p day, newest first. Includes the entries that
-/// a merge has not moved yet.
-QList<Entry> recentEntries(const DraftContext &context, const PhoneView &view, const Tracker &tracker,
-                           QDate day)
+QByteArray encodeReadableValues(const Tracker &tracker, const EntryValues &values)
 {
-    constexpr int maxEntries = 300; // A glucose sensor adds 288 entries per day.
-    const qint64 maxSortKey = EntryTime(view.dayStartHour > 0 ? day.addDays(1) : day).sortKey();
-    QList<Entry> entries;
-    for (const QList<RecordId> origins = view.granted.trackers().originsOf(tracker.id);
-         const RecordId &origin : origins) {
-        for (const QList<Record> records =
-                 context.latest(entryCollection().name, origin.toString(), maxSortKey, maxEntries);
-             const Record &record : records) {
-            Entry entry = Entry::from(record);
-            entry.fields = view.granted.trackers().followMerges(entry.fields);
-            if (entry.fields.trackerId == tracker.id && entry.fields.recordedAt.day(view.dayStartHour) <= day)
-                entries += entry;
-        }
+    QList<QByteArray> encoded;
+    for (const TrackerField &field : tracker.visibleFields()) {
+        if (values.contains(field.key))
+            encoded += encodePhoneValue(toPhoneValue(field, values[field.key]));
     }
-    std::ranges::stable_sort(entries, std::greater(),
-                             [](const Entry &entry) { return entry.fields.recordedAt.sortKey(); });
-    return entries;
+    return jsonArray(encoded);
 }
 
-/// Encodes the only parts of \p entry that a phone may read.
-QByteArray encodeReadableEntry(const Tracker &tracker, const Entry &entry)
+/// Encodes the only parts of \p recent that a phone may read.
+QByteArray encodeReadableEntry(const Tracker &tracker, const RecentEntry &recent)
 {
-    QList<QByteArray> values;
-    for (const TrackerField &field : tracker.visibleFields()) {
-        if (const auto value = entry.fields.value(field.key))
-            values += encodePhoneValue(toPhoneValue(field, *value));
-    }
-    return JsonWriter()
-        .text("id", entry.id.toString())
+    const Entry &entry = recent.entry;
+    JsonWriter writer;
+    writer.text("id", entry.id.toString())
         .text("recordedAt", entry.fields.recordedAt.toString())
         .text("label", entry.fields.label)
-        .rawJson("values", jsonArray(values))
-        .object();
+        .rawJson("values", encodeReadableValues(tracker, entry.fields.values));
+    if (!recent.impossibleValues.isEmpty())
+        writer.rawJson("impossibleValues", encodeReadableValues(tracker, recent.impossibleValues));
+    return writer.object();
 }
 
 QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, const Tracker &tracker,
@@ -357,12 +342,15 @@ QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, co
 {
     constexpr qsizetype maxEntriesOfDay = 50;
     constexpr qsizetype maxLabels = 30;
-    const QList<Entry> entries = recentEntries(context, view, tracker, day);
+    const QList<RecentEntry> recents =
+        recentEntries(context, view.granted.trackers(), tracker, day, view.dayStartHour);
+    QList<Entry> entries;
     QList<QByteArray> entriesOfDay;
     QList<QByteArray> labels;
-    for (const Entry &entry : entries) {
+    for (const RecentEntry &recent : recents) {
+        const Entry &entry = entries.emplaceBack(recent.entry);
         if (entry.fields.recordedAt.day(view.dayStartHour) == day)
-            entriesOfDay += encodeReadableEntry(tracker, entry);
+            entriesOfDay += encodeReadableEntry(tracker, recent);
         if (const QByteArray label = jsonString(entry.fields.label);
             !entry.fields.label.isEmpty() && !labels.contains(label))
             labels += label;
@@ -381,11 +369,11 @@ QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, co
         .rawJson("labels", jsonArray(labels.mid(0, maxLabels)))
         .rawJson("ranges", jsonArray(ranges));
     // Except in a journal, a note must not replace the last reading or dose.
-    const auto last = std::ranges::find_if(entries, [&tracker](const Entry &entry) {
-        return tracker.subject() == Subject::Journal || !entry.fields.values.isEmpty();
+    const auto last = std::ranges::find_if(recents, [&tracker](const RecentEntry &recent) {
+        return tracker.subject() == Subject::Journal || !recent.entry.fields.values.isEmpty();
     });
-    if (!entries.isEmpty())
-        writer.rawJson("last", encodeReadableEntry(tracker, last != entries.end() ? *last : entries.first()));
+    if (!recents.isEmpty())
+        writer.rawJson("last", encodeReadableEntry(tracker, last != recents.end() ? *last : recents.first()));
     return writer.object();
 }
 

@@ -110,6 +110,10 @@ function isChangedElsewhere(entry, reading) {
   return hasOtherNumber || (own.label ?? '') !== (reading.label ?? '');
 }
 
+/** @type {(tracker: Tracker, reading?: Reading) => string | undefined} */
+const impossibleText = (tracker, reading) =>
+  reading?.impossibleValues && tr('impossible', joined(...formatValues(tracker, reading.impossibleValues)));
+
 /**
  * @param {Tracker} tracker
  * @param {Reading} reading
@@ -119,7 +123,7 @@ function isChangedElsewhere(entry, reading) {
 function todayRow(tracker, reading, summary, actions) {
   const entry = summary.own.find(({recordId}) => recordId === reading.id);
   const time = formatTime(reading.recordedAt);
-  const text = joined(...formatValues(tracker, reading.values), reading.label) || tr('note');
+  const text = joined(...formatValues(tracker, reading.values), impossibleText(tracker, reading), reading.label) || tr('note');
   const hasButtons = entry && entry.state !== 'superseded' && !isChangedElsewhere(entry, reading);
   return element('li', {className: 'row'},
     element('div', {}, element('span', {className: 'reading'}, text), element('small', {}, time)),
@@ -187,8 +191,10 @@ function cardTexts(tracker, summary, coverage, today) {
     const detail = last ? joined(tr(coverage === 'phoneOnly' ? 'lastTimeOnPhone' : 'lastTime', time), ...isUsual ? [] : values, last.label) : '';
     return {headline: text, detail, isDone, isEmpty: !isDone};
   }
-  if (!last && summary.isLastKnown && summary.known.length > 0) // The tracker has only notes.
-    return {headline: formatDayAndTime(summary.known[0].recordedAt, today), detail: tr('note'), isDone: false, isEmpty: false};
+  if (!last && summary.isLastKnown && summary.known.length > 0) { // The tracker has no value that counts.
+    const [{recordedAt, impossibleValues}] = summary.known;
+    return {headline: formatDayAndTime(recordedAt, today), detail: impossibleValues ? '' : tr('note'), isDone: false, isEmpty: false};
+  }
   if (!last) {
     const key = !summary.isLastKnown ? 'lastUnknown' : coverage === 'phoneOnly' ? 'noneOnPhone' : 'noEntries';
     return {headline: tr(key), detail: '', isDone: false, isEmpty: true};
@@ -248,6 +254,7 @@ function ratingButtons(tracker, chosen, actions) {
  */
 export function trackerCard(tracker, summary, {today, coverage, isListOpen}, actions) {
   const texts = cardTexts(tracker, summary, coverage, today);
+  texts.detail = joined(texts.detail, impossibleText(tracker, summary.known.find(reading => reading.impossibleValues)));
   const isRating = tracker.subject === 'mood' && tracker.fields[0].input === 'rating';
   const rating = isRating && summary.today[0] ? numberOf(summary.today[0], tracker.fields[0]) : undefined;
   const count = summary.today.length + (summary.hasMoreToday ? '+' : '');

@@ -72,6 +72,7 @@ export const texts = {
   noTrackers: ['There are no trackers for this phone. Create and sync one on your computer.', '이 휴대전화에서 사용할 트래커가 없습니다. 컴퓨터에서 트래커를 만들고 동기화하세요.'],
   today: ['Today', '오늘'],
   todayCount: ['Today: %1', '오늘: %1개'],
+  impossible: ['%1 is impossible, and is left out', '%1: 불가능한 값이어서 제외됨'],
   noEntries: ['No entries yet', '아직 기록 없음'],
   noneOnPhone: ['No entries on this phone', '이 휴대전화에 기록 없음'],
   lastUnknown: ['Unknown until the next sync', '다음 동기화까지 알 수 없음'],

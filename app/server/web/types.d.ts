@@ -100,6 +100,8 @@ interface Reading {
   recordedAt: string;
   label?: string;
   values: Value[];
+  /** The values that the server leaves out of `values`, until a user corrects or confirms them. */
+  impossibleValues?: Value[];
 }
 
 interface TrackerOverview {

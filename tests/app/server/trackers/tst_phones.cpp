@@ -279,6 +279,19 @@ private Q_SLOTS:
         QCOMPARE(overview("weight", today.addDays(-3)).status, 422);
     }
 
+    /// The faulty script has added more entries than an overview needs otherwise.
+    void overviewLeavesOutImpossibleValues()
+    {
+        const QDate today = serverDate(*m_fixture);
+        store("weight", at(today.addDays(-400), 8), u"mass"_s, "72", u"kg"_s);
+        for (int age = 310; age >= 0; --age)
+            store("weight", at(today.addDays(-age), 8), u"mass"_s, "724", u"kg"_s);
+        const QJsonValue weight = QJsonDocument::fromJson(overview("weight", today).body)[u"trackers"][0];
+        QCOMPARE(numbersOf(QJsonArray{weight[u"last"]}), QList{72.0});
+        QCOMPARE(weight[u"today"][0][u"values"], QJsonArray());
+        QCOMPARE(weight[u"today"][0][u"impossibleValues"][0][u"number"].toDouble(), 724.0);
+    }
+
     void mergeDoesNotExtendReadAccess()
     {
         const QDate today = serverDate(*m_fixture);

@@ -53,6 +53,16 @@ class OverviewTest(PhoneTestCase):
         self.phone.expect_headline('Pill', '2 doses today')
         self.phone.expect_headline('Sleep', '7 h 30 min today')
 
+    def test_leaves_out_and_names_impossible_value(self):
+        self.add_on_computer('Weight', '72.4kg', day_at(-1, '08:00'))
+        self.computer('add', 'Weight', '724kg')
+        self.sync_both()
+        self.phone.expect_headline('Weight', '72.4 kg')
+        self.phone.expect_text(card('Weight'), '724.0 kg is impossible, and is left out')
+        self.computer('edit', self.computer.id_of(724), '--confirm')
+        self.sync_both()
+        self.phone.expect_headline('Weight', '724.0 kg')
+
     def test_note_is_neither_dose_nor_last_reading(self):
         self.add_trackers(Pill='--template medication', Power='--template electricity')
         self.add_on_computer('Pill', 1, day_at(-2, '08:00'))
