@@ -20,9 +20,14 @@ public:
     /// Calls \p action at once if the account has no server, or is downloaded. Otherwise, starts a sync and
     /// opens a DownloadDialog. Then calls \p action after the download, or if the user continues without it.
     void runAfterDownload(const std::function<void()> &action);
+    /// Works like runAfterDownload(), but waits for the latest changes even if the account is downloaded.
+    void runAfterLatestChanges(const std::function<void()> &action);
+    /// Returns true if the account has a server, and runAfterDownload() would not wait for its changes.
+    bool mayBeBehind() const;
 
 private:
     bool mustWait() const;
+    DownloadDialog &openDialog(const std::function<bool()> &isComplete, const std::function<void()> &action);
 
     AccountSession &m_session;
     QWidget &m_window;

@@ -123,8 +123,20 @@ void ImportExportController::importClipboard()
 
 void ImportExportController::requestImport(const QString &path, const QString &text)
 {
-    if (!activateBusyDialog())
-        m_download.runAfterDownload([this, path, text] { openImportDialog(path, text); });
+    if (activateBusyDialog())
+        return;
+    m_mayBeBehind = m_download.mayBeBehind();
+    m_download.runAfterDownload([this, path, text] { openImportDialog(path, text); });
+}
+
+/// Closes the dialog of \p request, whose rows have no ids, and opens it again after a download.
+void ImportExportController::postponeImport(const ImportRequest &request)
+{
+    m_importDialog.reset();
+    m_mayBeBehind = false;
+    m_download.runAfterLatestChanges([this, path = request.path, text = request.pastedText] {
+        openImportDialog(path, QString::fromUtf8(text));
+    });
 }
 
 void ImportExportController::openImportDialog(const QString &path, const QString &text)
@@ -142,8 +154,9 @@ void ImportExportController::openImportDialog(const QString &path, const QString
 }
 
 /// Starts an import or a preview. A canceled import keeps and reports the entries that it has added.
-void ImportExportController::startImport(const ImportRequest &request)
+void ImportExportController::startImport(ImportRequest request)
 {
+    request.stopsAtSpreadsheetExport = m_mayBeBehind && !request.writeEntries;
     if (request.writeEntries)
         m_historyBeforeImport = m_session.store().takeUndoHistory();
     m_jobs.cancelAll();
@@ -156,9 +169,15 @@ void ImportExportController::startImport(const ImportRequest &request)
                     tr("An import of more than %L1 entries cannot be undone.").arg(UndoHistory::maxChanges);
             return report;
         },
-        [this, isPreview = !request.writeEntries](const Result<ImportReport> &report, bool isCanceled) {
+        [this, request](const Result<ImportReport> &report, bool isCanceled) {
+            const bool isPreview = !request.writeEntries;
             if (isPreview && isCanceled)
                 return;
+            if (report && report->isStopped) {
+                if (m_importDialog)
+                    postponeImport(request);
+                return;
+            }
             if (!isPreview) {
                 m_reload.cancel();
                 m_session.database().internals().reloadRecords();

@@ -57,7 +57,8 @@ private:
     void importClipboard();
     void requestImport(const QString &path, const QString &text);
     void openImportDialog(const QString &path, const QString &text);
-    void startImport(const ImportRequest &request);
+    void postponeImport(const ImportRequest &request);
+    void startImport(ImportRequest request);
     void finishImport(const ImportReport &report);
     void recordUndo(const ImportReport &report);
     void chooseExportScope();
@@ -76,6 +77,7 @@ private:
     /// The undo history from before the running import. Keeping it apart lets recordUndo() record the
     /// import before any edit that the user made in the meantime.
     UndoHistory m_historyBeforeImport;
+    bool m_mayBeBehind = false; ///< the current import has not waited for a download
     DialogPointer<ImportDialog> m_importDialog;
     DialogPointer<QDialog> m_scopeDialog;
     DialogPointer<ProgressDialog> m_exportDialog;

@@ -81,7 +81,31 @@ private Q_SLOTS:
         QVERIFY(!hasStarted());
     }
 
+    void onlySpreadsheetExportNeedsLatestChanges()
+    {
+        m_dialog->reject();
+        m_fixture->download();
+        m_fixture->driver().trigger("pasteEntriesAction");
+        WAIT_VERIFY(canImport());
+        m_fixture->driver().dialog<ImportDialog>()->reject();
+        WAIT_VERIFY(!m_fixture->window().findChild<ImportDialog *>());
+
+        QGuiApplication::clipboard()->setText(u"Date\tTracker\tWeight (kg)\n2026-04-03\tWeight\t72\n"_s);
+        m_fixture->driver().trigger("pasteEntriesAction");
+        WAIT_VERIFY((m_dialog = m_fixture->driver().dialog<DownloadDialog>()) &&
+                    continueButton().isVisible());
+        QVERIFY(!hasStarted());
+        continueButton().click();
+        WAIT_VERIFY(canImport());
+    }
+
 private:
+    bool canImport() const
+    {
+        const auto *dialog = m_fixture->driver().dialog<ImportDialog>();
+        return dialog && childNamed<QPushButton>(*dialog, "importButton")->isEnabled();
+    }
+
     QPushButton &continueButton() const { return *childNamed<QPushButton>(*m_dialog, "continueButton"); }
 
     bool hasStarted() const
