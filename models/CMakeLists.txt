@@ -62,6 +62,7 @@ add_library(daybook_tracker STATIC
   tracker/trackerview.cpp tracker/trackerview.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h
+  tracker/editing/entrycontent.cpp tracker/editing/entrycontent.h
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
   tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
   tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h
@@ -133,6 +134,7 @@ add_library(daybook_entrystore STATIC
   store/dueitems.cpp store/dueitems.h
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h
+  store/importedcopies.cpp store/importedcopies.h
   store/readingquery.cpp store/readingquery.h
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)

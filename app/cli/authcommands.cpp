@@ -652,6 +652,7 @@ struct AdoptArguments
 {
     AccountSelector source;
     bool skipConfirmation = false;
+    bool skipsSync = false;
 };
 
 /// Returns whether the user claims the data of an earlier account, because a username does not prove
@@ -685,6 +686,9 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &a
         if (!isOwner)
             sources = {localOnly.id};
     }
+    TRY_ASSIGN(const bool hasBegun, context.accounts.hasUnfinishedTransfer());
+    if (profile.localEntryCount > 0 && !hasBegun && !arguments.skipsSync)
+        TRY(ensureDownloaded(context));
     context.console.showProgress(u"Moving entries..."_s);
     const auto remainingCount = [&](const QStringList &collections) -> Result<qint64> {
         qint64 total = 0;
@@ -705,22 +709,26 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &a
                      [&isInterrupted] { isInterrupted = true; });
     const Progress progress{[](const Progress::Value &) { QCoreApplication::processEvents(); },
                             [&isInterrupted] { return isInterrupted; }};
-    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, sources, progress));
+    const Result<LocalMove> move = moveLocalEntries(context.paths, account.id, sources, progress);
     context.notifyDataChanged();
-    if (isInterrupted)
+    if (move && isInterrupted)
         return Error{ErrorKind::Canceled,
                      u"the move was paused; it continues when you run the command again or sign out"_s};
+    TRY(move);
     TRY_ASSIGN(const qint64 othersAfter, remainingCount(otherCollections));
     const qint64 otherCount = othersBefore - othersAfter;
-    const qint64 count = recordCount - otherCount;
+    const qint64 count = move->recordCount - otherCount;
     QString text = u"Moved %1 into the account.\n"_s.arg(formatEntryCount(count));
+    if (move->copyCount > 0)
+        text += u"Imported duplicates removed: %1\n"_s.arg(move->copyCount);
     if (otherCount > 0)
         text += u"Trackers and settings moved: %1\n"_s.arg(otherCount);
     TRY_ASSIGN(const qint64 postponed, remainingCount({}));
     if (postponed > 0)
         text += u"Postponed %1 with unsynced changes in this account. Sync, resolve any conflicts, and run "
                 "the command again.\n"_s.arg(formatEntryCount(postponed));
-    context.console.printResult({{u"adopted"_s, count}, {u"postponed"_s, postponed}}, text);
+    context.console.printResult(
+        {{u"adopted"_s, count}, {u"duplicates"_s, move->copyCount}, {u"postponed"_s, postponed}}, text);
     return ExitCode::Success;
 }
 
@@ -735,6 +743,7 @@ void addAdoptCommand(Command parent)
     addAccountSelection(command, arguments.source);
     command.addFlag("--yes", "Also move an earlier account's data without asking",
                     arguments.skipConfirmation);
+    addNoSyncOption(command, arguments.skipsSync);
 }
 
 } // namespace

@@ -81,6 +81,10 @@ Workspace::Workspace(const Services &services, QObject *parent)
                 accounts->updateLocalEntryCount();
                 accounts->promptAboutLocalData();
             });
+    connect(&services.accounts, &AccountController::moveConfirmed, this,
+            [this, accounts = &services.accounts](const QList<AccountId> &sources) {
+                m_download.runAfterDownload([accounts, sources] { accounts->moveLocalEntries(sources); });
+            });
     connect(&m_backups, &BackupController::conversionRequested, &m_conversion,
             &ConversionController::convertFile);
     connect(&services.accounts, &AccountController::removalEnded, &m_conversion,

@@ -75,10 +75,12 @@ void AccountTransferJob::moveLocalEntries(AccountId account, const QList<Account
         [paths = m_paths, account, sources](const Progress &progress) {
             return daybook::moveLocalEntries(paths, account, sources, progress);
         },
-        [this](const Result<qint64> &count, bool isCanceled) {
+        [this](const Result<LocalMove> &move, bool isCanceled) {
             m_reload.cancel();
-            if (!count && !isCanceled)
-                Q_EMIT failed(count.error());
+            if (!move && !isCanceled)
+                Q_EMIT failed(move.error());
+            if (move && move->copyCount > 0)
+                Q_EMIT copiesRemoved(move->copyCount);
             Q_EMIT entriesMoved();
         },
         [this](const Progress::Value &progress) {

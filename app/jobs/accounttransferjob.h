@@ -57,6 +57,7 @@ Q_SIGNALS:
     void exported(daybook::AccountId account, const QList<daybook::Record> &unsynced);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();
+    void copiesRemoved(qint64 count); ///< see LocalMove::copyCount
     void moveProgressChanged(qint64 recordCount);
     void failed(const daybook::Error &error);
     void signOutProgressChanged(double fraction); ///< from 0 to 1, for the export and again for the discard

@@ -7,7 +7,8 @@
 #include "app/profile/profilepaths.h"
 #include "models/export/exporter.h"
 #include "models/import/importhistory.h"
-#include "models/store/daybookschema.h"
+#include "models/store/entrystore.h"
+#include "models/store/importedcopies.h"
 #include "sync/internal/logging.h"
 
 #include <DaybookSync/DailySnapshot>
@@ -149,9 +150,21 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
     return unsynced;
 }
 
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
-                                const Progress &progress)
+Result<LocalMove> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
+                                   const Progress &progress)
 {
+    const AccountManager accounts(paths.database());
+    TRY_ASSIGN(const Account localOnly, accounts.localOnly());
+    TRY_ASSIGN(const auto local, EntryStore::open(paths.database(localOnly.id)));
+    TRY_ASSIGN(const auto account, EntryStore::open(paths.database(id)));
+    TRY_ASSIGN(const bool hasBegun, accounts.hasUnfinishedTransfer());
+    std::pair<QList<TrackerCopies>, QList<TrackerCopies>> copies;
+    // After a sign-out, the local entries may belong to another user.
+    if (sources.contains(localOnly.id) && !hasBegun && account->account().signedIn) {
+        TRY_ASSIGN(copies, findImportedCopies(*local, *account, progress));
+    }
+    TRY_ASSIGN(qint64 copyCount, removeImportedCopies(*local, copies.first));
+
     qint64 count = 0;
     const Progress totalProgress{[&](const Progress::Value &value) {
                                      if (progress.onReport)
@@ -165,13 +178,19 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Q
                    AccountManager::transferRecords(paths.database(id), source, totalProgress));
         count += moved;
     }
+    // The account needs its copies until it has all originals.
+    TRY_ASSIGN(const qint64 remainingCount, accounts.recordCount(localOnly.id));
+    if (remainingCount == 0) {
+        TRY_ASSIGN(const qint64 replacedCount, removeImportedCopies(*account, copies.second));
+        copyCount += replacedCount;
+    }
     TRY(moveAccountFiles(paths, id, sources));
     // If the database is lost, only a snapshot identifies the owner of the records in earlier snapshots.
     if (count > 0) {
         if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)
             qCWarning(lcStore) << "cannot write a snapshot:" << renewed.error().detail;
     }
-    return count;
+    return LocalMove{count, copyCount};
 }
 
 } // namespace daybook

@@ -43,10 +43,18 @@ Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths);
 /// writes them to that file.
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                      ExistingFile existing, const Progress &progress = {});
+
+/// The result of moveLocalEntries().
+struct LocalMove
+{
+    qint64 recordCount = 0; ///< includes trackers and settings
+    qint64 copyCount = 0;   ///< see removeImportedCopies()
+};
+
 /// Moves the records, the import history and the drafts of \p sources into account \p id, and renews the
-/// daily snapshot. See AccountManager::transferRecords().
-/// \returns the number of moved records, including trackers and settings.
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
-                                const Progress &progress = {});
+/// daily snapshot. See AccountManager::transferRecords(). Download the account first, so that imported copies
+/// of its entries can be removed.
+Result<LocalMove> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
+                                   const Progress &progress = {});
 
 } // namespace daybook

@@ -2,6 +2,7 @@
 
 #include "models/entry/importedid.h"
 #include "models/store/dueitems.h"
+#include "models/store/importedcopies.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/textsearch.h"
@@ -532,6 +533,7 @@ Result<QList<RecordId>> EntryStore::findDuplicates(const TrackerMapping &mapping
     TRY_ASSIGN(auto targetRows, entriesByRow(*this, mapping.target.id));
     const TrackerMapping complete = mapping.completed();
     TRY_ASSIGN(QList<RecordId> duplicates, recurringDuplicates(*this, complete));
+    QSet<RecordId> twinIds;
     for (const auto sources = all.originsOf(mapping.source.id); const RecordId &from : sources) {
         for (const auto targets = all.originsOf(mapping.target.id); const RecordId &to : targets) {
             const IdScope fromScope(from);
@@ -545,6 +547,7 @@ Result<QList<RecordId>> EntryStore::findDuplicates(const TrackerMapping &mapping
                 const RecordId copy = std::max(sourceCopy, targetCopy);
                 if (twin.isNull() || copy.isNull())
                     continue;
+                twinIds << id << twin;
                 TRY(progress().check());
                 TRY_ASSIGN(bool losesEdit, isEdited(copy));
                 if (losesEdit) { // An earlier merge may only have moved the copy.
@@ -557,7 +560,10 @@ Result<QList<RecordId>> EntryStore::findDuplicates(const TrackerMapping &mapping
             }
         }
     }
-    return duplicates;
+    const auto [first, second] =
+        std::ranges::minmax(mapping.source, mapping.target, std::less(), &Tracker::id);
+    TRY_ASSIGN(const auto copies, findImportedCopies({this, first}, {this, second}, twinIds, progress()));
+    return duplicates + copies.first.ids + copies.second.ids;
 }
 
 Result<bool> EntryStore::isEdited(const RecordId &id) const

@@ -112,8 +112,8 @@ public:
     Result<void> mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers = {},
                               const QList<RecordId> &duplicates = {});
     /// Returns one copy of each imported row and recurring entry that both trackers of \p mapping have,
-    /// unless deleting it would lose an edit. The choice does not depend on the direction, so opposite merges
-    /// cannot delete both copies.
+    /// unless deleting it would lose an edit, and the result of findImportedCopies(). The choice does not
+    /// depend on the direction, so opposite merges cannot delete both copies.
     Result<QList<RecordId>> findDuplicates(const TrackerMapping &mapping) const;
     /// Returns true if the record \p id has changed since its creation, on any device.
     Result<bool> isEdited(const RecordId &id) const;

@@ -1,5 +1,6 @@
 #include "models/tracker/unusualvalue.h"
 
+#include "models/tracker/editing/entrycontent.h"
 #include "models/tracker/payment.h"
 #include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
@@ -365,6 +366,8 @@ QString UnusualValue::question(const QLocale &locale) const
         return Plausibility::tr("A payment of %1 is already recorded for %2. Is this another one?")
             .arg(formatQuantity(field, adjacentValue, locale),
                  locale.toString(adjacentDate, QLocale::ShortFormat));
+    case Reason::ImportedCopy:
+        return Plausibility::tr("This imported entry equals another one. Do both count?");
     case Reason::InFuture:
         return Plausibility::tr("The date is more than a month in the future. Is it correct?");
     case Reason::InDistantPast:
@@ -421,7 +424,11 @@ QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Ent
 {
     QList<UnlikelyEntry> unlikely;
     AdjacentEntries adjacent;
-    const QHash<RecordId, UnusualValue> repeated = findRepeatedPayments(tracker, entries);
+    QHash<RecordId, UnusualValue> repeated = findRepeatedPayments(tracker, entries);
+    QList<Entry> others = entries;
+    others.removeIf([&tracker](const Entry &entry) { return paymentOf(tracker, entry.fields).has_value(); });
+    for (const QList<RecordId> copies = findCopiesWithin(tracker, others); const RecordId &id : copies)
+        repeated.insert(id, {.reason = UnusualValue::Reason::ImportedCopy, .field = tracker.fields.first()});
     for (qsizetype i = 0; i < entries.size(); ++i) {
         const Entry &entry = entries[i];
         if (entry.fields.values.isEmpty())

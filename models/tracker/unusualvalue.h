@@ -27,7 +27,8 @@ struct UnusualValue
         Implausible, ///< no person has this weight, or sleeps this long
         InFuture,
         InDistantPast,
-        SamePayment ///< a bank row or a recurring entry has this payment already
+        SamePayment, ///< a bank row or a recurring entry has this payment already
+        ImportedCopy ///< the entry was imported before its original had synced
     };
 
     Reason reason;
@@ -39,6 +40,7 @@ struct UnusualValue
     QDate adjacentDate = {}; ///< of the other entry, for SamePayment
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
+    bool isAboutDuplicate() const { return reason == Reason::SamePayment || reason == Reason::ImportedCopy; }
     bool isAboutDate() const { return reason == Reason::InFuture || reason == Reason::InDistantPast; }
     /// Returns the translated question with which the window, the command line and the import ask the user.
     QString question(const QLocale &locale) const;

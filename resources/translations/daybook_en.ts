@@ -211,6 +211,13 @@
             <numerusform>If that server lost its database, you can upload the %Ln entries on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln imported duplicate(s) removed.</source>
+        <translation>
+            <numerusform>%Ln imported duplicate removed.</numerusform>
+            <numerusform>%Ln imported duplicates removed.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::AddPhoneDialog</name>

@@ -2960,6 +2960,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>The date is more than a century ago. Is it correct?</source>
         <translation>날짜가 100년 넘게 과거입니다. 올바른 날짜입니까?</translation>
     </message>
+    <message>
+        <source>This imported entry equals another one. Do both count?</source>
+        <translation>가져온 이 기록과 똑같은 기록이 있습니다. 둘 다 집계할까요?</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -5427,6 +5431,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The move was paused. To move the remaining entries now, choose Account &gt; Move Local Entries to Account.</source>
         <translation>이동을 일시 중지했습니다. 남은 기록을 지금 이동하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln imported duplicate(s) removed.</source>
+        <translation>
+            <numerusform>가져온 중복 기록 %Ln개를 제거했습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #include "sync/databaseinternals.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testtrackers.h"
+#include "ui/account/downloaddialog.h"
 #include "ui/account/removedatadialog.h"
 #include "ui/mainwindow/leaveconfirmation.h"
 
@@ -258,6 +259,9 @@ private Q_SLOTS:
         // If the user opened the message box, its default button moves the entries.
         driver().trigger("moveLocalEntriesAction");
         QTest::keyClick(driver().dialog<QMessageBox>(), Qt::Key_Return);
+        QVERIFY(driver().dialog<DownloadDialog>());
+        QCOMPARE(liveEntryCount(store), 0);
+        childNamed<QPushButton>(*driver().dialog<DownloadDialog>(), "continueButton")->click();
         WAIT_COMPARE(liveEntryCount(store), 1);
     }
 

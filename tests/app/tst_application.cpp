@@ -13,10 +13,12 @@
 #include "tests/support/abortedattempts.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/files.h"
+#include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testentries.h"
 #include "tests/support/testing.h"
+#include "ui/account/downloaddialog.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
@@ -26,6 +28,7 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QClipboard>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QLabel>
@@ -71,11 +74,16 @@ private Q_SLOTS:
     void importsInBackground();
     void importResultDoesNotReachNextAccount();
     void copyAndPastePreservesFields();
+    void spreadsheetImportDownloadsLatestChanges();
     void startsWithInaccessibleSettings();
     void startupWritesNoSettings();
 
 private:
-    void signIn(const QString &username) { driver().signIn(m_server->url(), username, m_password); }
+    void signIn(const QString &username)
+    {
+        driver().signIn(m_server->url(), username, m_password);
+        driver().waitForDownload();
+    }
     void add(const QString &note) const { addEntry(*m_application, note); }
     ProfilePaths paths() const { return ProfilePaths(m_folder->filePath(QStringLiteral("data"))); }
     Account current() const { return m_application->session()->account(); }
@@ -397,7 +405,9 @@ void TestApplication::pendingSignOutIgnoresNewAccount()
     // Another process switches accounts before the export is reported.
     QVERIFY(setCurrentAccount(paths().database(), bob));
     QVERIFY(m_application->database().reload());
-    driver().moveLocalEntries(); // Queued behind the export.
+    driver().moveLocalEntries();
+    // The server is down, so the move starts without a download. It is queued behind the export.
+    driver().dialog<DownloadDialog>()->accept();
     QTRY_COMPARE_WITH_TIMEOUT(notes(), QStringList{QStringLiteral("early")}, syncTimeoutMs);
     QCoreApplication::processEvents();
     QCOMPARE(current().username, QStringLiteral("bob"));
@@ -541,6 +551,28 @@ void TestApplication::copyAndPastePreservesFields()
         QVERIFY2(std::any_of(after->begin(), after->end(),
                              [&entry](const Entry &other) { return other.fields == entry.fields; }),
                  qPrintable(entry.fields.note));
+}
+
+void TestApplication::spreadsheetImportDownloadsLatestChanges()
+{
+    signIn(QStringLiteral("ana"));
+    driver().setWorkingOffline(true);
+    const Installation other(m_folder->filePath(QStringLiteral("other")));
+    const QString sheet = m_folder->filePath(QStringLiteral("sheet.csv"));
+    for (const QString &command : {QStringLiteral("sign-in --keep-session-in-file --username ana --server ") +
+                                       m_server->url().toString(),
+                                   QStringLiteral("add General 72 --note copied"), QStringLiteral("sync"),
+                                   QStringLiteral("export --spreadsheet ") + sheet})
+        QCOMPARE(other.runCli(command.split(u' '), m_password.toUtf8() + '\n').exitCode, 0);
+    QGuiApplication::clipboard()->setText(QString::fromUtf8(fileContents(sheet)));
+
+    driver().trigger("pasteEntriesAction");
+    WAIT_VERIFY(driver().dialog<DownloadDialog>());
+    WAIT_VERIFY(childNamed<QPushButton>(*driver().dialog<DownloadDialog>(), "continueButton")->isVisible());
+    QVERIFY(!driver().dialog<ImportDialog>());
+    driver().setWorkingOffline(false);
+    WAIT_VERIFY(driver().dialog<ImportDialog>());
+    QCOMPARE(notes(), QStringList{QStringLiteral("copied")});
 }
 
 /// The settings file can be neither read nor written.

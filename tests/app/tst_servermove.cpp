@@ -277,7 +277,8 @@ void TestServerMove::windowOffersUploadToNewServer()
     driver.signIn(m_server->url(), ana, password);
     QCOMPARE(values(*m_device), QString());
     driver.clickMessageBoxButton(QMessageBox::AcceptRole);
-    WAIT_VERIFY(unwrap(application.session()->store().queueSummary()).lastAcknowledgedAt);
+    WAIT_COMPARE(values(*m_device), u"1"_s);
+    WAIT_COMPARE(unwrap(application.session()->store().queueSummary()).unfinished(), 0);
     QCOMPARE(serverValues(), u"1"_s);
 }
 

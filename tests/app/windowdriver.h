@@ -200,6 +200,9 @@ public:
         QCOMPARE(session().account().username, username);
     }
 
+    /// Waits until the account is downloaded, so that a move of local entries starts at once.
+    void waitForDownload() const { WAIT_VERIFY(session().store().hasPulled().value()); }
+
     /// Signs out and keeps unsynced changes on this device.
     void signOut() const
     {

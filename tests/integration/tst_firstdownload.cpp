@@ -10,7 +10,7 @@ namespace daybook::tst_firstdownload {
 
 using namespace Qt::StringLiterals;
 
-/// Tests that `import` and `restore` on a second computer wait for the download of the account.
+/// Tests that `import`, `restore` and `adopt` on a second computer wait for the download of the account.
 class TestFirstDownload : public QObject
 {
     Q_OBJECT
@@ -43,6 +43,102 @@ private Q_SLOTS:
         QCOMPARE(run(*m_second, u"import @sheet.csv --accept --dry-run"_s).json().value("known"_L1), 2);
         QVERIFY(runAll(*m_second, u"import @sheet.csv --accept; sync"_s));
         QCOMPARE(run(*m_second, u"list"_s).json().value("entries"_L1).toArray().size(), 2);
+    }
+
+    /// No download can find an entry that the exporting computer has not sent yet.
+    void namesCopyOfUnsentEntry()
+    {
+        QVERIFY(runAll(first(), u"tracker add Water --kind amount --field Glasses; sync; add Water 2; "
+                                "export @sheet.csv --spreadsheet; add Water 3"_s));
+        QVERIFY(runAll(*m_second, u"import @sheet.csv --accept; sync"_s));
+        const QString copyId = entryIds(*m_second).value(0);
+        QVERIFY(runAll(first(), u"sync"_s));
+        const QByteArray warnings = run(first(), u"stats Water"_s).errorOutput;
+        QVERIFY2(warnings.count("equals another one") == 1, warnings);
+        QVERIFY(runAll(first(), u"edit %1 --confirm"_s.arg(copyId)));
+        QCOMPARE(run(first(), u"stats Water"_s).errorOutput, QByteArray());
+    }
+
+    void moveAddsNoDuplicates_data()
+    {
+        QTest::addColumn<bool>("movesOriginals");
+        QTest::newRow("local copies") << false;
+        QTest::newRow("local originals") << true;
+    }
+
+    /// The sample data has trackers of all kinds.
+    void moveAddsNoDuplicates()
+    {
+        QFETCH(const bool, movesOriginals);
+        const Installation local(m_system->path(u"local"_s));
+        const Installation &exporter = movesOriginals ? local : first();
+        const Installation &importer = movesOriginals ? first() : local;
+        QVERIFY(runAll(first(), u"sync"_s));
+        QVERIFY(runAll(exporter, u"add-sample-data; add General 5 --at 2025-01-01; "
+                                 "add General 5 --at 2025-01-01; export @sheet.csv --spreadsheet"_s));
+        const QStringList originalIds = entryIds(exporter);
+        const qsizetype trackerCount = trackerCountOf(exporter);
+        QVERIFY(runAll(importer, u"import @sheet.csv --accept"_s) && runAll(first(), u"sync"_s));
+
+        QVERIFY(m_system->signInOn(local));
+        QCOMPARE(run(local, u"adopt"_s).json().value("duplicates"_L1).toInteger(), originalIds.size());
+        QVERIFY(runAll(local, u"sync"_s) && runAll(first(), u"sync"_s));
+        for (const Installation *device : {&local, &first()}) {
+            QCOMPARE(entryIds(*device), originalIds);
+            QCOMPARE(trackerCountOf(*device), trackerCount);
+        }
+    }
+
+    void moveKeepsImportedOriginalsOfAccount()
+    {
+        const Installation local(m_system->path(u"local"_s));
+        QVERIFY(writeRows(3) && runAll(first(), u"tracker add Steps --kind amount --field Steps; "
+                                                "import @rows.csv --tracker Steps --accept; sync; "
+                                                "export @sheet.csv --spreadsheet"_s));
+        QVERIFY(runAll(local, u"import @sheet.csv --accept"_s));
+        QVERIFY(m_system->signInOn(local) && runAll(local, u"adopt"_s));
+        QCOMPARE(entryIds(local), entryIds(first()));
+        QCOMPARE(trackerCountOf(local), 1);
+    }
+
+    void moveKeepsOtherEntriesOfCopiedTracker()
+    {
+        const Installation local(m_system->path(u"local"_s));
+        QVERIFY(runAll(first(),
+                       u"tracker add Weight --template weight; add Weight 72kg --at 2026-01-05; sync; "
+                       "export @sheet.csv --spreadsheet"_s));
+        QVERIFY(runAll(local, u"import @sheet.csv --accept; add Weight 72kg --at 2026-01-06"_s));
+        QVERIFY(m_system->signInOn(local) && runAll(local, u"adopt; sync"_s) && runAll(first(), u"sync"_s));
+        QCOMPARE(entryIds(first()).size(), 2);
+    }
+
+    void moveTakesNoSingleEntryFromTrackerOfAccount()
+    {
+        const Installation local(m_system->path(u"local"_s));
+        QVERIFY(writeRows(3) && runAll(first(), u"import @rows.csv --accept; sync"_s));
+        const QStringList importedIds = entryIds(first());
+        QVERIFY(runAll(local,
+                       u"tracker add Steps --kind amount --field Steps; add Steps 5000 --at 2020-01-01"_s));
+        const QString typedId = entryIds(local).value(0);
+        QVERIFY(m_system->signInOn(local) && runAll(local, u"adopt"_s));
+        QStringList ids = entryIds(local);
+        QVERIFY(ids.removeOne(typedId));
+        QCOMPARE(ids, importedIds);
+
+        const QJsonArray trackers = run(local, u"tracker list"_s).json().value("trackers"_L1).toArray();
+        const QString merge = u"tracker merge %1 %2 --duplicates remove"_s.arg(
+            stringField(trackers[1], "id"), stringField(trackers[0], "id"));
+        QCOMPARE(run(local, merge).json().value("duplicates"_L1), 1);
+        QCOMPARE(entryIds(local).size(), 3);
+    }
+
+    void moveAsksIfDownloadIsImpossible()
+    {
+        QVERIFY(runAll(*m_second, u"sign-out; add General 1"_s) && m_system->signInOn(*m_second));
+        m_system->server.kill();
+        QVERIFY(run(*m_second, u"adopt"_s).errorOutput.contains("DOWNLOAD_QUESTION"));
+        QCOMPARE(entryIds(*m_second), QStringList());
+        QCOMPARE(run(*m_second, u"adopt --no-sync"_s).json().value("adopted"_L1), 1);
     }
 
     void olderFileCausesNoConflict_data()
@@ -152,6 +248,22 @@ private:
                 qWarning() << command << result.description();
             return result.exitCode == 0;
         });
+    }
+
+    /// Returns the ids of all entries, sorted.
+    QStringList entryIds(const Installation &device) const
+    {
+        QStringList ids;
+        for (const QJsonArray entries = run(device, u"list --all"_s).json().value("entries"_L1).toArray();
+             const auto &entry : entries)
+            ids += stringField(entry, "clientEntryId");
+        ids.sort();
+        return ids;
+    }
+
+    qsizetype trackerCountOf(const Installation &device) const
+    {
+        return run(device, u"tracker list"_s).json().value("trackers"_L1).toArray().size();
     }
 
     bool writeRows(int count) const

@@ -11,7 +11,7 @@ namespace daybook {
 class InlineMessage;
 struct ViewState;
 
-/// Shows the progress of the download that must precede an import, a restore or a conversion.
+/// Shows the progress of the download that must precede an import, a restore, a conversion or a move.
 ///
 /// While the download is blocked, the dialog shows the cause and a button that accepts the dialog.
 class DownloadDialog final : public QDialog

@@ -109,7 +109,7 @@ bool TrackerNotice::askAboutUnlikelyEntry()
     if (shown.value.reason == UnusualValue::Reason::BelowPreviousReading)
         answers.append(
             {tr("Meter Was Replaced…"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::ReplaceMeter); }});
-    if (shown.value.reason == UnusualValue::Reason::SamePayment)
+    if (shown.value.isAboutDuplicate())
         answers.append({tr("Delete"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::Delete); }});
     if (entries.size() > 1)
         answers.append({tr("Review All %L1…").arg(entries.size()), [this, entries] { review(entries); }});

@@ -137,6 +137,9 @@ void AccountController::connectLocalEntries(const MainWindowActions &actions)
         m_moveProgress.reset();
         updateLocalEntryCount();
     });
+    connect(&m_transfer, &AccountTransferJob::copiesRemoved, this, [this](qint64 count) {
+        m_message.showSuccess(tr("%Ln imported duplicate(s) removed.", nullptr, static_cast<int>(count)));
+    });
     connect(&m_transfer, &AccountTransferJob::moveProgressChanged, this, [this](qint64 recordCount) {
         if (m_moveProgress && hasLocalRecords())
             m_moveProgress->setFraction(double(recordCount) / double(m_localRecordCount));
@@ -214,7 +217,7 @@ void AccountController::askAboutLocalEntries(DefaultChoice defaultChoice)
     const bool movesByDefault = defaultChoice == DefaultChoice::Move;
     openLocalEntriesPrompt(
         &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
-        [this, sources = m_sources] { moveLocalEntries(sources); },
+        [this, sources = m_sources] { Q_EMIT moveConfirmed(sources); },
         [this] { m_preferences.setDeclinedLocalEntryCount(offeredCount()); });
 }
 

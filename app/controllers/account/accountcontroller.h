@@ -69,8 +69,12 @@ public:
     void updateLocalEntryCount();
     /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
     void promptAboutLocalData(DefaultChoice defaultChoice = DefaultChoice::Keep);
+    /// Moves the entries of \p sources into the current account in the background.
+    void moveLocalEntries(const QList<AccountId> &sources);
 
 Q_SIGNALS:
+    /// Emitted when the user agrees to a move. Call moveLocalEntries() after the download of the account.
+    void moveConfirmed(const QList<daybook::AccountId> &sources);
     void localEntryCountUpdated();
     void removalEnded(); ///< See DataRemovalController::removalEnded().
     /// Emitted if signing out, the export before it, or moving local entries fails.
@@ -87,7 +91,6 @@ private:
     void offerToReplaceAccounts(AccountId previous);
     void askAboutReplacedAccount(const SignedOutAccount &summary);
     void warnAboutOrphanedAccount(const SignedOutAccount &summary);
-    void moveLocalEntries(const QList<AccountId> &sources);
     bool resumeMove();
     void showMoveProgress();
     qint64 offeredCount() const;

@@ -440,6 +440,54 @@ private Q_SLOTS:
         QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), QList{copy});
     }
 
+    void importedEntryWithSameContentIsDuplicate()
+    {
+        Fixture f;
+        const Tracker first = f.create(simple("A"));
+        const Tracker second = f.create(simple("B"));
+        const auto import = [&](const char *row, int day, const char *value) {
+            const RecordId id = RecordId::derived({}, row);
+            unwrap(f.records().insert(entryCollection().name,
+                                      {{id, entryOf(second, QDate(2026, 1, day), {value})}}));
+            return id;
+        };
+        for (const int day : {1, 2, 3})
+            f.add(entryOf(first, QDate(2026, 1, day), {"5"}));
+        const RecordId copy = std::min(import("same", 1, "5"), import("repeated", 1, "5"));
+        import("other value", 2, "6");
+        import("other day", 4, "5");
+        f.add(entryOf(second, QDate(2026, 1, 3), {"5"})); // Two typed entries are two events.
+        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s))), QList{copy});
+        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), QList{copy});
+    }
+
+    void rowsOfUnrelatedFilesAreNoDuplicates_data()
+    {
+        QTest::addColumn<int>("equalCount");
+        QTest::addColumn<int>("duplicateCount");
+        QTest::newRow("the same fee in two statements") << 1 << 0;
+        QTest::newRow("an export of the other tracker") << 3 << 3;
+    }
+
+    void rowsOfUnrelatedFilesAreNoDuplicates()
+    {
+        QFETCH(const int, equalCount);
+        QFETCH(const int, duplicateCount);
+        Fixture f;
+        for (const char *name : {"A", "B"}) {
+            const Tracker tracker = f.create(simple(name));
+            for (int day = 1; day <= 4; ++day) {
+                const char *value = day <= equalCount || *name == 'A' ? "5" : "6";
+                const RecordId id = RecordId::derived({}, name + QByteArray::number(day));
+                unwrap(f.records().insert(entryCollection().name,
+                                          {{id, entryOf(tracker, QDate(2026, 1, day), {value})}}));
+            }
+        }
+        const QList<RecordId> duplicates = unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s)));
+        QCOMPARE(duplicates.size(), duplicateCount);
+        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), duplicates);
+    }
+
     void combinesFieldsThatTwoDevicesHaveAdded()
     {
         Fixture f;
