@@ -92,8 +92,9 @@ private Q_SLOTS:
 
         QGuiApplication::clipboard()->setText(u"Date\tTracker\tWeight (kg)\n2026-04-03\tWeight\t72\n"_s);
         m_fixture->driver().trigger("pasteEntriesAction");
-        WAIT_VERIFY((m_dialog = m_fixture->driver().dialog<DownloadDialog>()) &&
-                    continueButton().isVisible());
+        WAIT_VERIFY(m_fixture->driver().dialog<DownloadDialog>());
+        m_dialog = m_fixture->driver().dialog<DownloadDialog>();
+        WAIT_VERIFY(continueButton().isVisible());
         QVERIFY(!hasStarted());
         continueButton().click();
         WAIT_VERIFY(canImport());
