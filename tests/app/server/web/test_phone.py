@@ -203,6 +203,8 @@ class RecordingTest(PhoneTestCase):
                 return status, {**headers, 'Date': date}, body
 
             self.server.fault = shift_date
+            self.phone.sync()
+            wait_for(lambda: self.phone.shows('#wrong-clock'), days > 0)  # The warning moves the cards.
             self.phone.record(value)
             self.phone.sync()
             self.phone.expect_text('li', f'{value}.0')
