@@ -48,7 +48,7 @@ add_library(daybook_tracker STATIC
   statistics/tally.cpp statistics/tally.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/checkedentry.cpp tracker/checkedentry.h
-  tracker/labelbudget.cpp tracker/labelbudget.h
+  tracker/entrycontent.cpp tracker/entrycontent.h
   tracker/payment.cpp tracker/payment.h
   tracker/paymentmatcher.cpp tracker/paymentmatcher.h
   tracker/storedtracker.h
@@ -62,7 +62,7 @@ add_library(daybook_tracker STATIC
   tracker/trackerview.cpp tracker/trackerview.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h
-  tracker/editing/entrycontent.cpp tracker/editing/entrycontent.h
+  tracker/editing/labelbudget.cpp tracker/editing/labelbudget.h
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
   tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
   tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h

@@ -5,7 +5,7 @@
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/labelbudget.h"
+#include "models/tracker/editing/labelbudget.h"
 #include "models/tracker/trackermapping.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"

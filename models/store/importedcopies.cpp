@@ -1,7 +1,7 @@
 #include "models/store/importedcopies.h"
 
 #include "models/store/entrystore.h"
-#include "models/tracker/editing/entrycontent.h"
+#include "models/tracker/entrycontent.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "models/tracker/unusualvalue.h"
 
-#include "models/tracker/editing/entrycontent.h"
+#include "models/tracker/entrycontent.h"
 #include "models/tracker/payment.h"
 #include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"

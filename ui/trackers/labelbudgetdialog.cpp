@@ -1,7 +1,7 @@
 #include "ui/trackers/labelbudgetdialog.h"
 
 #include "models/items/datetimeformat.h"
-#include "models/tracker/labelbudget.h"
+#include "models/tracker/editing/labelbudget.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/widgetutils.h"

@@ -1,7 +1,7 @@
 #include "ui/trackers/trackeractions.h"
 
+#include "models/tracker/editing/labelbudget.h"
 #include "models/tracker/editing/trackertemplates.h"
-#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"

@@ -1,4 +1,4 @@
-#include "models/tracker/labelbudget.h"
+#include "models/tracker/editing/labelbudget.h"
 
 #include "sync/internal/textsearch.h"
 

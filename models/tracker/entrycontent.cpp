@@ -1,4 +1,4 @@
-#include "models/tracker/editing/entrycontent.h"
+#include "models/tracker/entrycontent.h"
 
 #include <QSet>
 
