@@ -248,6 +248,7 @@ class HandoverTest(PhoneTestCase):
 
         link = self.computer.link()
         self.phone.open(link)
+        self.phone.expect_idle()  # A request can postpone the update; see test_updates_page_with_queue.
         # Version 3.0 gave its cache such a name.
         self.phone.evaluate('void await caches.open(`daybook ${new URL(".", location)} ${"0".repeat(64)}`)')
         self.server.fault = serve_new_version

@@ -216,16 +216,31 @@ class RecordingTest(PhoneTestCase):
         version = old_cache.split()[-1]
         self.assertRegex(version, '^[0-9a-f]{64}$')
 
+        # A request at the moment of the activation postpones it until the old worker is idle, and a driver
+        # keeps that worker busy for good. So the update starts when the page is waiting for a response.
+        held = []
+        page_waits, updated = threading.Event(), threading.Event()
+
         def serve_new_version(request):
             if '/v1/' in request.path:
+                held.append(request)
+                updated.wait(60)
                 return None
+            if request.path.endswith('serviceworker.js'):
+                page_waits.wait(60)
             status, headers, body = request.forward()
             return status, headers, body.replace(version.encode(), b'next').replace(b'<title>', b'<title>Next ')
 
+        self.phone.expect_idle()
         self.server.fault = serve_new_version
         self.phone.record(71)
+        wait_for(lambda: bool(held))
+        held.clear()
         self.phone.open()
+        wait_for(lambda: bool(held))
+        page_waits.set()
         wait_for(lambda: self.phone.evaluate('caches.keys()'), [old_cache.replace(version, 'next')])
+        updated.set()
         self.go_offline()
         self.phone.open()
         self.assertEqual(self.phone.driver.title, 'Next Daybook')
