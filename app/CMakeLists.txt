@@ -11,6 +11,7 @@ add_library(daybook_profile STATIC
   profile/automaticbackup.cpp profile/automaticbackup.h
   profile/conversion.cpp profile/conversion.h
   profile/journaldrafts.cpp profile/journaldrafts.h
+  profile/oldfiles.cpp profile/oldfiles.h
   profile/profilepaths.cpp profile/profilepaths.h
   profile/remindermarks.cpp profile/remindermarks.h
   profile/restore.cpp profile/restore.h
@@ -18,7 +19,7 @@ add_library(daybook_profile STATIC
   profile/singleinstance.cpp profile/singleinstance.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_conversion daybook_diagnostics daybook_items daybook_importexport daybook_management Qt6::Network)
+  PUBLIC daybook_oldfiles daybook_diagnostics daybook_items daybook_importexport daybook_management Qt6::Network)
 
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
@@ -36,7 +37,6 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
-  controllers/conversioncontroller.cpp controllers/conversioncontroller.h
   controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/downloadwaiter.cpp controllers/downloadwaiter.h
   controllers/draftcontroller.cpp controllers/draftcontroller.h

@@ -5,9 +5,12 @@
 #include "app/platform/platform.h"
 #include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
+#include "app/profile/conversion.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/outputcheck.h"
 #include "sync/internal/text.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/presentation/errortext.h"
 #include "ui/presentation/translations.h"
 #include "ui/widgets/screenfitter.h"
 
@@ -156,12 +159,23 @@ int activateRunningInstance(const ProfilePaths &paths)
 Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &termination,
                            Application::StartMode mode)
 {
+    const auto exitOnSignal = QObject::connect(&termination, &TerminationSignals::received, qApp,
+                                               [] { QApplication::exit(exitFailed); });
+    const Result<void> upgraded = upgradeWithDialog(paths);
+    QObject::disconnect(exitOnSignal);
+    if (!upgraded && upgraded.error().kind == ErrorKind::Canceled)
+        return exitFailed;
+    if (!upgraded && !isCurrentAccountInUse(paths))
+        return upgraded.error();
+
     Application application(paths);
     QObject::connect(&application, &Application::closed, qApp, [] { QApplication::exit(); });
     QObject::connect(&termination, &TerminationSignals::received, &application, &Application::quit);
     if (!application.singleInstance().listen(paths))
         return mode == Application::StartMode::Background ? 0 : activateRunningInstance(paths);
     TRY(application.start(mode));
+    if (!upgraded)
+        application.window().banners().setProfileNotice(errorText(upgraded.error()));
 
     const int exitCode = QApplication::exec();
     application.singleInstance().close(); // A process that starts during shutdown must open its own window.

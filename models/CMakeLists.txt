@@ -151,19 +151,26 @@ add_library(daybook_importexport STATIC
   import/payeelabels.cpp import/payeelabels.h
   import/profilestore.cpp import/profilestore.h
   import/rowidentity.cpp import/rowidentity.h
-  import/rowmatcher.cpp import/rowmatcher.h)
+  import/rowmatcher.cpp import/rowmatcher.h
+  import/version1ids.cpp import/version1ids.h
+  import/version2export.cpp import/version2export.h)
 find_package(Threads REQUIRED)
-target_link_libraries(daybook_importexport PUBLIC daybook_entrystore daybook_formats PRIVATE daybook_protocol Threads::Threads)
+target_link_libraries(daybook_importexport PUBLIC daybook_entrystore daybook_formats PRIVATE daybook_conversion daybook_protocol Threads::Threads)
 file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)
 qt_add_resources(daybook_importexport profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
 
-# Reads and converts the data of Daybook 2.0.
+# Converts the records of Daybook 2.0 and earlier. The server uses this library too.
 add_library(daybook_conversion STATIC
-  conversion/version2file.cpp conversion/version2file.h
-  conversion/version2records.cpp conversion/version2records.h
+  conversion/version2converter.cpp conversion/version2converter.h
   conversion/version2rules.cpp conversion/version2rules.h
   conversion/version2tracker.cpp conversion/version2tracker.h)
-target_link_libraries(daybook_conversion PUBLIC daybook_tracker daybook_store Qt6::Sql PRIVATE daybook_protocol)
+target_link_libraries(daybook_conversion PUBLIC daybook_tracker PRIVATE daybook_protocol)
+
+# Reads the client databases of those versions.
+add_library(daybook_oldfiles STATIC
+  conversion/earlierschemas.cpp conversion/earlierschemas.h
+  conversion/version2file.cpp conversion/version2file.h)
+target_link_libraries(daybook_oldfiles PUBLIC daybook_conversion daybook_store Qt6::Sql PRIVATE daybook_protocol)
 
 # Item models, which read through the RecordSource interface, and the other code for typed and displayed text.
 add_library(daybook_items STATIC
@@ -178,5 +185,5 @@ target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)
 daybook_use_pch(core daybook_entry daybook_tracker daybook_formats daybook_entrystore daybook_importexport daybook_conversion
-  daybook_diagnostics daybook_items)
+  daybook_oldfiles daybook_diagnostics daybook_items)
 

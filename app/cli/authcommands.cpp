@@ -5,7 +5,6 @@
 #include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
-#include "app/profile/conversion.h"
 #include "app/profile/journaldrafts.h"
 #include "models/export/exporter.h"
 #include "models/store/daybookschema.h"
@@ -414,9 +413,6 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
     QString text = u"Signed out %1 and removed the account's data from this computer.\n"
                    "Exports and backups, including automatic backups, were not changed.\n"_s.arg(
                        toSingleLine(account.username));
-    if (!version2Files(context.paths).isEmpty())
-        context.console.printWarning(
-            u"The files of Daybook 2.0 may still contain the account's data. To erase them, run 'daybook-cli convert --erase'."_s);
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     for (const SignedOutAccount &other : profile.signedOutAccounts) {
         if (!AccountSelector{account.username, {}, {}}.matches(other.account))

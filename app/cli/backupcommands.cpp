@@ -130,8 +130,6 @@ Result<ExitCode> runRestore(const CommandContext &context, const RestoreArgument
         Error error = report.error();
         if (error.code == backupcode::otherAccount)
             error.detail += ". Sign in to that account, or use --from-other-account to copy its entries"_L1;
-        else if (error.code == storecode::tooOld)
-            error.detail += ". If it is from Daybook 2.0, use 'daybook-cli convert' instead"_L1;
         else if (error.kind != ErrorKind::InvalidArgument && !request.isPreview)
             error.detail += ". Run the command again to restore the remaining entries"_L1;
         return error;

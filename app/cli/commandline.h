@@ -25,6 +25,7 @@ struct Grammar;
 enum class CommandKind {
     Ordinary,
     ChangesEntries,      ///< unless `--dry-run` is given
+    Conversion,          ///< like ChangesEntries, but upgrades the data folder itself
     WithoutHousekeeping, ///< expects a damaged database, or needs none
 };
 

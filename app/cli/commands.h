@@ -123,4 +123,9 @@ void addConvertCommand(Command parent);
 void addDiagnosticCommands(Command parent);
 void addCompletionCommand(Command parent);
 
+/// Calls upgradeDataFolder(), and shows its progress.
+Result<void> upgradeWithProgress(const CommandContext &context);
+/// Works like upgradeWithProgress(), but only warns about a failure if isCurrentAccountInUse().
+Result<void> upgradeBeforeCommand(const CommandContext &context);
+
 } // namespace daybook

@@ -2,9 +2,10 @@
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/conversion.h"
+#include "app/profile/oldfiles.h"
+#include "app/profile/restore.h"
+#include "models/conversion/version2file.h"
 #include "sync/internal/text.h"
-
-#include <DaybookSync/RestoreReport>
 
 namespace daybook {
 
@@ -21,134 +22,217 @@ struct ConvertArguments
     bool skipsSync = false;
 };
 
-QString describeOwner(const QString &username)
+QString describeOwner(const Account &owner)
 {
-    return username.isEmpty() ? u"the local-only account"_s : toSingleLine(username);
-}
-
-bool hasLocalDestination(const Conversion &conversion) { return conversion.destination.isLocalOnly(); }
-
-/// Explains how to run \p conversion, which needs consent or is denied.
-QString conversionAdvice(const Conversion &conversion)
-{
-    const QString owner = describeOwner(conversion.source.username);
-    const QString destination = describeOwner(conversion.destination.username);
-    QStringList sentences{u"The data of %1 was not converted."_s.arg(owner)};
-    if (conversion.source.username.isEmpty())
-        sentences += u"It may have been moved to an account since."_s;
-    else if (owner.compare(destination, Qt::CaseInsensitive) != 0)
-        sentences += u"Sign in as %1, and run the command again."_s.arg(owner);
-    else if (conversion.status == Conversion::Status::Denied)
-        sentences +=
-            u"Its conversion was started for another account. Sign in to that account, or specify the file."_s;
-    if (conversion.status == Conversion::Status::NeedsConsent)
-        sentences += u"To convert it into %1 now, add --from-other-account."_s.arg(destination);
-    return sentences.join(u' ');
+    return owner.isLocalOnly() ? u"the local-only account"_s : toSingleLine(owner.username);
 }
 
 Result<ExitCode> runErase(const CommandContext &context, bool isForced)
 {
+    if (!isForced)
+        TRY(upgradeWithProgress(context));
     if (!isForced && hasUnconvertedData(context.paths))
         return Error{
             ErrorKind::InvalidArgument,
-            u"The files of Daybook 2.0 have data that is not converted, for example of another account or in a damaged file. Convert it first, or add --force to lose it."_s};
-    const QStringList files = version2Files(context.paths);
-    TRY(eraseVersion2Files(context.paths));
-    QString text = u"Erased the files of Daybook 2.0.\n"_s;
-    if (files.isEmpty())
-        text = u"The data folder has no files of Daybook 2.0.\n"_s;
-    context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}}, text);
+            u"The old files have data that is not converted, for example in a damaged file. Restore it first, or add --force to lose it."_s};
+    const QStringList files = oldFiles(context.paths);
+    TRY(eraseOldFiles(context.paths));
+    context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}},
+                                files.isEmpty() ? u"The data folder has no files of an earlier version.\n"_s
+                                                : u"Erased the files of the earlier version.\n"_s);
     return ExitCode::Success;
 }
 
-Result<void> printConversionResult(const CommandContext &context, const QList<Conversion> &conversions,
-                                   const CarryReport &report)
+/// Brings the accounts of one old file into the current account and the local-only account.
+class ConvertRun
 {
-    QJsonArray accounts;
-    QString text;
-    if (conversions.isEmpty())
-        text = u"There is no data of Daybook 2.0 left to convert.\n"_s;
-    for (const Conversion &conversion : conversions) {
-        const Version2Account &source = conversion.source;
-        accounts.append(QJsonObject{{u"username"_s, source.username}, {u"entries"_s, source.entryCount}});
-        text +=
-            u"Converted %1 of %2"_s.arg(formatEntryCount(source.entryCount), describeOwner(source.username));
-        if (source.username != conversion.destination.username)
-            text += " into "_L1 + describeOwner(conversion.destination.username);
-        text += ".\n"_L1;
+public:
+    ConvertRun(const CommandContext &context, const ConvertArguments &arguments)
+        : m_context(context),
+          m_arguments(arguments),
+          m_path(arguments.path.isEmpty() ? oldDatabasePath(context.paths) : arguments.path)
+    {
     }
-    TRY_ASSIGN(const Account current, context.accounts.current());
-    if (report.conflicting > 0) {
-        text += u"There are two versions of %1. "_s.arg(formatRecordCount(report.conflicting));
-        if (std::ranges::any_of(conversions, hasLocalDestination))
-            text += u"Without an account, 'daybook-cli history' lists the other version.\n"_s;
-        if (!std::ranges::all_of(conversions, hasLocalDestination))
-            text += u"Sync, then run 'daybook-cli list --show conflicts'.\n"_s;
+
+    Result<ExitCode> run()
+    {
+        TRY_ASSIGN(m_current, m_context.accounts.current());
+        if (!m_arguments.path.isEmpty() || QFile::exists(m_path)) {
+            TRY_ASSIGN(const auto file, Version2File::open(m_path, m_context.paths.databasePath()));
+            TRY_ASSIGN(m_sources, file->accounts());
+        }
+        m_sources.removeIf([](const Version2Account &source) { return source.entryCount == 0; });
+        for (const Version2Account &source : std::as_const(m_sources)) {
+            const Result<void> result =
+                m_arguments.path.isEmpty() ? convertUpgraded(source) : convertChosen(source);
+            m_context.notifyDataChanged(); // A failed conversion may have written some records.
+            if (!result && result.error().code == backupcode::otherAccount)
+                m_advice +=
+                    u"The data of %1 was not converted. To convert it into %2, add --from-other-account."_s
+                        .arg(describeOwner(source.owner), describeOwner(m_current));
+            else
+                TRY(result);
+        }
+        if (m_accounts.isEmpty() && !m_advice.isEmpty())
+            return Error{ErrorKind::InvalidArgument, m_advice.join(u' '), backupcode::otherAccount};
+        if (m_accounts.isEmpty() && !m_arguments.path.isEmpty())
+            return Error{ErrorKind::InvalidArgument, u"The file has no entries of the current account."_s,
+                         backupcode::noRecords};
+        printReport();
+        return m_advice.isEmpty() ? ExitCode::Success : ExitCode::NeedsAttention;
     }
-    if (!current.isLocalOnly()) {
-        TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
-        text += adoptionHint(profile.localEntryCount, profile.localRecordCount, profile.hasReplacedEntries);
+
+private:
+    bool isOwn(const Version2Account &source) const
+    {
+        return !m_current.isLocalOnly() &&
+               source.owner.username.compare(m_current.username, Qt::CaseInsensitive) == 0;
     }
-    if (!version2Files(context.paths).isEmpty())
-        text +=
-            u"The files of Daybook 2.0 were not changed. To erase them, run 'daybook-cli convert --erase'.\n"_s;
-    context.console.printResult({{u"accounts"_s, accounts},
-                                 {u"written"_s, report.written},
-                                 {u"known"_s, report.known},
-                                 {u"conflicting"_s, report.conflicting}},
-                                text);
-    return {};
-}
+
+    /// A user with an account in the file is not the renamed owner of another one.
+    bool mayBeRenamed() const
+    {
+        return std::ranges::none_of(m_sources,
+                                    [this](const Version2Account &source) { return isOwn(source); });
+    }
+
+    Result<void> checkConsent() const
+    {
+        return m_arguments.allowsOtherAccount
+                   ? Result<void>()
+                   : Error{ErrorKind::InvalidArgument, {}, backupcode::otherAccount};
+    }
+
+    /// The upgrade has kept \p source under its old id, which a new server does not know.
+    Result<void> convertUpgraded(const Version2Account &source)
+    {
+        if (source.owner.isLocalOnly() || source.owner.serverAccountId == m_current.serverAccountId) {
+            m_known += source.entryCount;
+            return addToReport(source);
+        }
+        TRY_ASSIGN(const auto accounts, m_context.accounts.serverAccounts());
+        const auto upgraded = std::ranges::find(accounts, source.id, &Account::serverAccountId);
+        if (upgraded == accounts.end())
+            return {};
+        TRY_ASSIGN(const qint64 count, m_context.accounts.recordCount(upgraded->id));
+        if (count == 0 || (!isOwn(source) && !(source.owner.signedIn && mayBeRenamed())))
+            return {};
+        if (!isOwn(source) || !source.owner.signedIn)
+            TRY(checkConsent());
+        if (!isOwn(source))
+            return restore(source, m_current, source.key);
+        if (!m_arguments.skipsSync)
+            TRY(ensureDownloaded(m_context));
+        TRY(m_context.accounts.markReplaced(upgraded->id, m_current.id));
+        TRY_ASSIGN(const LocalMove move, moveLocalEntries(m_context.paths, m_current.id, {upgraded->id}));
+        m_written += move.recordCount;
+        m_known += count - move.recordCount;
+        return addToReport(source);
+    }
+
+    Result<void> convertChosen(const Version2Account &source)
+    {
+        if (source.owner.isLocalOnly()) {
+            TRY_ASSIGN(const Account localOnly, m_context.accounts.localOnly());
+            return restore(source, localOnly);
+        }
+        // Only a backup, which has one account, can go to another username.
+        return isOwn(source) || m_sources.size() == 1 ? restore(source, m_current) : Result<void>();
+    }
+
+    Result<void> restore(const Version2Account &source, const Account &target, std::optional<qint64> key = {})
+    {
+        if (!m_arguments.skipsSync && !target.isLocalOnly())
+            TRY(ensureDownloaded(m_context));
+        const RestoreRequest request{
+            .path = m_path, .isPreview = false, .allowsOtherAccount = m_arguments.allowsOtherAccount};
+        TRY_ASSIGN(const RestoreReport report,
+                   restoreOldFile(m_context.paths.database(target.id), request,
+                                  m_context.console.percentProgress(u"Converting"_s), key));
+        m_written += report.added;
+        m_known += report.unchanged + report.ofOtherAccount;
+        m_conflicting += report.differences.size() + report.skipped;
+        return addToReport(source);
+    }
+
+    Result<void> addToReport(const Version2Account &source)
+    {
+        m_accounts.append(
+            QJsonObject{{u"username"_s, source.owner.username}, {u"entries"_s, source.entryCount}});
+        m_text +=
+            u"Converted %1 of %2.\n"_s.arg(formatEntryCount(source.entryCount), describeOwner(source.owner));
+        return {};
+    }
+
+    void printReport()
+    {
+        if (m_accounts.isEmpty())
+            m_text = u"There is no data of an earlier version left to convert.\n"_s;
+        if (m_conflicting > 0)
+            m_text +=
+                u"Changed or deleted since, and left alone: %1. 'daybook-cli restore' lists them.\n"_s.arg(
+                    formatRecordCount(m_conflicting));
+        if (!oldFiles(m_context.paths).isEmpty())
+            m_text +=
+                u"The old files are kept as a copy. To erase them, run 'daybook-cli convert --erase'.\n"_s;
+        m_context.console.printResult({{u"accounts"_s, m_accounts},
+                                       {u"written"_s, m_written},
+                                       {u"known"_s, m_known},
+                                       {u"conflicting"_s, m_conflicting}},
+                                      m_text);
+        for (const QString &text : std::as_const(m_advice))
+            m_context.console.printWarning(text);
+    }
+
+    const CommandContext &m_context;
+    const ConvertArguments &m_arguments;
+    const QString m_path;
+    Account m_current;
+    QList<Version2Account> m_sources; ///< the accounts of the file that have entries
+    QJsonArray m_accounts;
+    QString m_text;
+    QStringList m_advice;
+    qint64 m_written = 0;
+    qint64 m_known = 0;
+    qint64 m_conflicting = 0;
+};
 
 Result<ExitCode> runConvert(const CommandContext &context, const ConvertArguments &arguments)
 {
-    using enum Conversion::Status;
     if (arguments.erases)
         return runErase(context, arguments.isForced);
-    TRY_ASSIGN(const auto found, findConversions(context.paths, arguments.path));
-    QList<Conversion> conversions;
-    QStringList advice;
-    bool lacksConsent = false;
-    for (const Conversion &conversion : found) {
-        if (conversion.status == Ready ||
-            (conversion.status == NeedsConsent && arguments.allowsOtherAccount)) {
-            conversions += conversion;
-        } else if (conversion.status != Finished) {
-            advice += conversionAdvice(conversion);
-            lacksConsent |= conversion.status == NeedsConsent;
-        }
-    }
-    if (!advice.isEmpty() && advice.size() == found.size())
-        return Error{ErrorKind::InvalidArgument, advice.join(u' '), backupcode::otherAccount};
-    if (!arguments.skipsSync && !std::ranges::all_of(conversions, hasLocalDestination))
-        TRY(ensureDownloaded(context));
-
-    const auto report =
-        runConversions(context.paths, conversions, context.console.percentProgress(u"Converting"_s));
-    context.notifyDataChanged(); // A failed conversion may have written some records.
-    if (!report) {
-        Error error = report.error();
-        if (error.kind != ErrorKind::InvalidArgument)
-            error.detail += ". Run the command again to convert the remaining records"_L1;
-        return error;
-    }
-    TRY(printConversionResult(context, conversions, *report));
-    for (const QString &text : std::as_const(advice))
-        context.console.printWarning(text);
-    return lacksConsent ? ExitCode::NeedsAttention : ExitCode::Success;
+    TRY(arguments.path.isEmpty() ? upgradeWithProgress(context) : upgradeBeforeCommand(context));
+    return ConvertRun(context, arguments).run();
 }
 
 } // namespace
 
+Result<void> upgradeWithProgress(const CommandContext &context)
+{
+    if (!needsUpgrade(context.paths))
+        return {};
+    const auto result = upgradeDataFolder(context.paths, context.console.percentProgress(u"Upgrading"_s));
+    context.notifyDataChanged();
+    return result;
+}
+
+Result<void> upgradeBeforeCommand(const CommandContext &context)
+{
+    const auto result = upgradeWithProgress(context);
+    if (result || !isCurrentAccountInUse(context.paths))
+        return result;
+    context.console.printWarning(result.error().detail);
+    return {};
+}
+
 void addConvertCommand(Command parent)
 {
     const Command command =
-        parent.addCommand("convert", "Convert the data of Daybook 2.0",
-                          {"", "2026-05-01.daybook --from-other-account", "--erase"},
-                          "Sign in first. Converts the signed-in account of 2.0 into the\n"
-                          "current account, and local entries into the local-only account. The old files\n"
-                          "are not changed. If the command is interrupted, run it again.");
-    ConvertArguments &arguments = command.setHandler(runConvert, CommandKind::ChangesEntries);
+        parent.addCommand("convert", "Move old data to a new server, or erase its copy", {"", "--erase"},
+                          "Daybook opens the data of all earlier versions by itself. If the server has a\n"
+                          "new database, sign in, and run this command to move your entries there.\n"
+                          "With FILE, the command works like 'daybook-cli restore'.");
+    ConvertArguments &arguments = command.setHandler(runConvert, CommandKind::Conversion);
     const Option file = command.addOption("FILE", "", "A backup or database (default: the data folder)",
                                           arguments.path, parseNonEmpty);
     command.addFlag("--from-other-account", "Accept the data of another account",

@@ -12,6 +12,8 @@
 
 #include <QJsonArray>
 
+#include <QFile>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -72,6 +74,8 @@ Result<ExitCode> verifyRemote(const CommandContext &context, const VerifyArgumen
 
 Result<ExitCode> runVerify(const CommandContext &context, const VerifyArguments &arguments)
 {
+    if (!QFile::exists(context.paths.databasePath()))
+        TRY(upgradeWithProgress(context));
     TRY_ASSIGN(const IntegrityReport report, checkDatabase(context));
     QJsonArray violations;
     for (const Violation &violation : report.violations)

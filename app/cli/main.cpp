@@ -1,7 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/platform/platform.h"
 #include "app/profile/accountregistry.h"
-#include "app/profile/conversion.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/outputcheck.h"
 
@@ -96,6 +95,8 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     AccountManager accounts(paths.database(), options);
     AccountManagement management(accounts);
     const CommandContext context{paths, accounts, management, console, clock};
+    if (invocation.kind == CommandKind::Ordinary || invocation.kind == CommandKind::ChangesEntries)
+        TRY(upgradeBeforeCommand(context));
     if (invocation.kind != CommandKind::WithoutHousekeeping)
         resumeRemovalsBeforeCommand(context);
     auto result = invocation.run(context);
@@ -104,11 +105,8 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
         error.detail = (context.missingDataAdvice() + u' ' + error.detail).trimmed();
         result = error;
     }
-    if (awaitsConversion(paths))
-        console.printWarning(
-            u"The data of Daybook 2.0 is not converted yet. See 'daybook-cli convert --help'."_s);
     TRY_ASSIGN(const ExitCode code, result);
-    if (invocation.kind == CommandKind::ChangesEntries)
+    if (invocation.kind == CommandKind::ChangesEntries || invocation.kind == CommandKind::Conversion)
         runMaintenance(context, code);
     if (invocation.kind != CommandKind::WithoutHousekeeping)
         warnAboutUnfinishedMove(context);

@@ -3,6 +3,7 @@
 #include "app/controllers/accountsession.h"
 #include "app/controllers/downloadwaiter.h"
 #include "app/profile/automaticbackup.h"
+#include "app/profile/oldfiles.h"
 #include "app/profile/restore.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/actions/mainwindowactions.h"
@@ -14,6 +15,7 @@
 #include <DaybookSync/Backup>
 #include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/LostRecords>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QAction>
 #include <QDir>
@@ -85,7 +87,8 @@ void BackupController::backUp(const QString &path)
 void BackupController::openRestoreDialog()
 {
     auto *dialog = new RestoreDialog(
-        listCopies(m_paths.databasePath(), AutomaticBackup(m_paths, m_session.account()).ownFolder()),
+        listCopies(m_paths.databasePath(), AutomaticBackup(m_paths, m_session.account()).ownFolder()) +
+            listSnapshots(oldDatabasePath(m_paths)),
         &m_window);
     m_restoreDialog.reset(dialog);
     if (const auto trackers = m_session.store().trackers())
@@ -102,20 +105,14 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
     const QPointer<RestoreDialog> receiver(dialog);
     m_jobs.run([database = m_session.store().handle(),
                 request](const Progress &progress) { return restoreAccount(database, request, progress); },
-               [this, receiver, isPreview = request.isPreview,
-                path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
+               [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
+                                                               bool isCanceled) {
                    if (!isPreview)
                        m_session.database()
                            .internals()
                            .reloadRecords(); // A failed restore may have written some records.
-                   if (!receiver || (isPreview && isCanceled))
-                       return;
-                   if (!report && report.error().code == storecode::tooOld) {
-                       m_restoreDialog.reset();
-                       Q_EMIT conversionRequested(path);
-                   } else {
+                   if (receiver && !(isPreview && isCanceled))
                        receiver->setResult(report);
-                   }
                },
                [receiver](const Progress::Value &progress) {
                    if (receiver)

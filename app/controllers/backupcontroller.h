@@ -28,10 +28,6 @@ public:
                      const MainWindowActions &actions, ResultMessage &message, QWidget &window,
                      QObject *parent = nullptr);
 
-Q_SIGNALS:
-    /// Emitted if the file at \p path, which the user wants to restore, has the format of an earlier version.
-    void conversionRequested(const QString &path);
-
 private:
     bool isBusy() const;
     void chooseBackupFile();

@@ -1,6 +1,6 @@
 #include "app/desktop/recoveryflow.h"
 
-#include "app/profile/profilepaths.h"
+#include "app/profile/conversion.h"
 #include "app/profile/restore.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/widgets/jobqueue.h"
@@ -40,25 +40,44 @@ Result<QString> recoverAndRestore(const ProfilePaths &paths, const Progress &pro
     return recoveryReportText(report, restoredText);
 }
 
-/// Returns nothing if the application is asked to exit during the recovery.
-std::optional<Result<QString>> recoverWithProgress(const ProfilePaths &paths)
+/// Runs \p job in the background while \p dialog shows its progress. Returns nothing if the application is
+/// asked to exit in the meantime.
+template<typename T>
+std::optional<Result<T>> runWithDialog(ProgressDialog &dialog,
+                                       const std::function<Result<T>(const Progress &)> &job)
 {
-    std::optional<Result<QString>> report;
-    ProgressDialog dialog({}, RecoveryFlow::tr("Recovering entries…"), nullptr);
-    dialog.show();
+    std::optional<Result<T>> outcome;
     QEventLoop loop;
     JobQueue queue;
     QObject::connect(&dialog, &QProgressDialog::canceled, &queue, &JobQueue::cancelAll);
-    queue.run([paths](const Progress &progress) { return recoverAndRestore(paths, progress); },
-              [&](const Result<QString> &result, bool) {
-                  report = result;
-                  loop.quit();
-              });
+    queue.run(
+        job,
+        [&](const Result<T> &result, bool) {
+            outcome = result;
+            loop.quit();
+        },
+        [&dialog](const Progress::Value &progress) { dialog.setFraction(progress.fraction); });
     loop.exec();
-    return report;
+    return outcome;
+}
+
+std::optional<Result<QString>> recoverWithProgress(const ProfilePaths &paths)
+{
+    ProgressDialog dialog({}, RecoveryFlow::tr("Recovering entries…"), nullptr);
+    dialog.show();
+    return runWithDialog<QString>(dialog, std::bind_front(recoverAndRestore, paths));
 }
 
 } // namespace
+
+Result<void> upgradeWithDialog(const ProfilePaths &paths)
+{
+    if (!needsUpgrade(paths))
+        return {};
+    ProgressDialog dialog({}, RecoveryFlow::tr("Upgrading your data…"), nullptr);
+    return runWithDialog<void>(dialog, std::bind_front(upgradeDataFolder, paths))
+        .value_or(Progress::canceledError());
+}
 
 bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
 {

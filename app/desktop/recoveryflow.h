@@ -8,6 +8,8 @@ class ProfilePaths;
 
 // These functions run modal dialogs while the database is closed and no main window exists.
 
+/// Calls upgradeDataFolder(), and shows its progress. Fails with Canceled if the user stops it.
+Result<void> upgradeWithDialog(const ProfilePaths &paths);
 /// Explains \p error and performs the action that the user chooses.
 /// \returns true if the caller should open the database again.
 bool handleDatabaseError(const Error &error, const ProfilePaths &paths);

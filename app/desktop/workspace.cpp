@@ -48,8 +48,6 @@ Workspace::Workspace(const Services &services, QObject *parent)
                          m_window.pages(), m_window, m_reports),
       m_backups(services.paths, m_session, m_download, m_window.windowActions(), m_window.message(),
                 m_window),
-      m_conversion(services.paths, m_download, m_window.banners().backupBanners(), m_window.message(),
-                   m_window),
       m_comparison(m_session, m_window.windowActions(), m_window.state(), m_window),
       m_credentials(services.clock, services.database, m_session.store(), m_window.windowActions(),
                     m_window.leaveConfirmation(), m_window.message(), m_window, services.accounts),
@@ -84,17 +82,6 @@ Workspace::Workspace(const Services &services, QObject *parent)
     connect(&services.accounts, &AccountController::moveConfirmed, this,
             [this, accounts = &services.accounts](const QList<AccountId> &sources) {
                 m_download.runAfterDownload([accounts, sources] { accounts->moveLocalEntries(sources); });
-            });
-    connect(&m_backups, &BackupController::conversionRequested, &m_conversion,
-            &ConversionController::convertFile);
-    connect(&services.accounts, &AccountController::removalEnded, &m_conversion,
-            &ConversionController::updateOffer);
-    connect(&m_conversion, &ConversionController::converted, this,
-            [this, accounts = &services.accounts](bool isComplete) {
-                m_session.database().internals().reloadRecords();
-                accounts->updateLocalEntryCount();
-                if (isComplete)
-                    accounts->promptAboutLocalData();
             });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Workspace::openSecondDevice);
     // A remaining profile may have unsynced changes. Its window opens after the main window.

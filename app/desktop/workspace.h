@@ -4,7 +4,6 @@
 #include "app/controllers/account/signoutcontroller.h"
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
-#include "app/controllers/conversioncontroller.h"
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
@@ -96,7 +95,6 @@ private:
     ReportController m_reports;
     FieldComparisonController m_fieldComparisons;
     BackupController m_backups;
-    ConversionController m_conversion;
     ComparisonController m_comparison;
     CredentialController m_credentials;
     SignOutController m_signOut;

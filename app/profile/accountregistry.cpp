@@ -4,6 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
 #include "app/profile/journaldrafts.h"
+#include "app/profile/oldfiles.h"
 #include "app/profile/profilepaths.h"
 #include "models/export/exporter.h"
 #include "models/import/importhistory.h"
@@ -47,7 +48,6 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
-    TRY(setErasureOffer(paths, ErasureOffer::Now));
     if (QSettings settings(paths.settingsPath(), QSettings::IniFormat); settings.contains(shownRemindersKey))
         settings.remove(shownRemindersKey);
     return {};
@@ -56,12 +56,12 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
 /// Calls \p remove, and returns the damaged files if it has removed an account.
 Result<QStringList> runRemovals(const ProfilePaths &paths, decltype(&AccountManager::finishRemovals) remove)
 {
-    bool hasRemoved = false;
-    TRY(remove(paths.database(), [&](const Account &account) {
-        hasRemoved = true;
+    std::optional<QStringList> damagedOldFiles;
+    TRY(remove(paths.database(), [&](const Account &account) -> Result<void> {
+        TRY_ASSIGN(damagedOldFiles, eraseFromOldFiles(paths, account));
         return removeAccountFiles(paths, account);
     }));
-    return hasRemoved ? damagedDatabaseFiles(paths.databasePath()) : QStringList();
+    return damagedOldFiles ? damagedDatabaseFiles(paths.databasePath()) + *damagedOldFiles : QStringList();
 }
 
 } // namespace
@@ -174,6 +174,8 @@ Result<LocalMove> moveLocalEntries(const ProfilePaths &paths, AccountId id, cons
     for (const AccountId source : sources) {
         if (progress.isCanceled())
             break;
+        if (source != localOnly.id)
+            TRY(dropRecordsConvertedElsewhere(paths, source, id));
         TRY_ASSIGN(const qint64 moved,
                    AccountManager::transferRecords(paths.database(id), source, totalProgress));
         count += moved;

@@ -1,17 +1,19 @@
 #include "app/profile/conversion.h"
 
-#include "app/profile/automaticbackup.h"
+#include "app/profile/oldfiles.h"
 #include "models/calendar/accountsettings.h"
-#include "models/conversion/version2records.h"
+#include "models/conversion/version2file.h"
+#include "models/entry/entry.h"
+#include "models/import/importhistory.h"
+#include "sync/internal/filesystem.h"
 
 #include <DaybookSync/AccountManager>
-#include <DaybookSync/FieldsJson>
 #include <DaybookSync/RecordReader>
 #include <DaybookSync/SnapshotFolder>
 
-#include <QCryptographicHash>
-#include <QDir>
-#include <QSettings>
+#include <QFileInfo>
+#include <QLockFile>
+#include <QTemporaryDir>
 
 namespace daybook {
 
@@ -19,259 +21,241 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QLatin1StringView erasureOfferKey("erasure-offer");
-/// A recovery has kept these files. They can have entries of any account, and are never converted.
-constexpr QLatin1StringView version2DamagedFiles("daybook-damaged-*");
+constexpr QLatin1StringView fileStampKey("file-stamp");
 
-QString version2DatabasePath(const ProfilePaths &paths) { return paths.path() + "/daybook.sqlite"_L1; }
-QString conversionStatePath(const ProfilePaths &paths) { return paths.path() + "/conversion.ini"_L1; }
-
-/// The state outlasts the removal of an account, so it contains no ids.
-QString accountDigest(const QString &id)
+/// Returns a text that changes when a program writes to the old database.
+QString oldFileStamp(const ProfilePaths &paths)
 {
-    return QString::fromLatin1(QCryptographicHash::hash(id.toUtf8(), QCryptographicHash::Sha256).toHex());
+    const QFileInfo file(oldDatabasePath(paths));
+    const QFileInfo log(file.filePath() + "-wal"_L1);
+    return u"%1 %2 %3"_s.arg(file.size())
+        .arg(file.lastModified().toMSecsSinceEpoch())
+        .arg(log.size() > 0 ? log.lastModified().toMSecsSinceEpoch() : 0);
 }
 
-QString destinationKey(const Version2Account &source) { return accountDigest(source.id) + "/destination"_L1; }
 QString convertedStampKey(const Version2Account &source)
 {
-    return accountDigest(source.id) + u"/converted-%1"_s.arg(source.key);
+    return conversionKey(source.id, u"converted-%1"_s.arg(source.key));
 }
 
-QString readConversionState(const ProfilePaths &paths, const QString &key)
+/// Maps the fractions of a step to the range of \p progress from \p start to \p end.
+Progress partOf(const Progress &progress, double start, double end)
 {
-    return QSettings(conversionStatePath(paths), QSettings::IniFormat).value(key).toString();
+    const auto report = [&progress, start, end](const Progress::Value &value) {
+        std::ignore = progress.report({.fraction = start + value.fraction * (end - start)});
+    };
+    return {report, progress.shouldCancel};
 }
 
-Result<void> writeConversionState(const ProfilePaths &paths, const QString &key, const QString &value)
-{
-    QSettings state(conversionStatePath(paths), QSettings::IniFormat);
-    state.setValue(key, value);
-    state.sync();
-    if (state.status() == QSettings::AccessError)
-        return Error{ErrorKind::StoreReadOnly, u"cannot write %1"_s.arg(state.fileName())};
-    return {};
-}
+using AccountStep = std::function<Result<void>(const Version2Account &, const Progress &)>;
 
-Result<std::unique_ptr<Version2File>> openVersion2File(const ProfilePaths &paths, const QString &path)
+/// Calls \p step for each of \p sources, with a share of \p progress that depends on its size.
+Result<void> forEachOldAccount(const QList<Version2Account> &sources, const Progress &progress,
+                               const AccountStep &step)
 {
-    return Version2File::open(path.isEmpty() ? version2DatabasePath(paths) : path, paths.databasePath());
-}
-
-bool keepsUsername(const Conversion &conversion)
-{
-    return conversion.source.username.compare(conversion.destination.username, Qt::CaseInsensitive) == 0;
-}
-
-Conversion::Status statusInDataFolder(const ProfilePaths &paths, const Conversion &conversion)
-{
-    using enum Conversion::Status;
-    const Version2Account &source = conversion.source;
-    if (readConversionState(paths, convertedStampKey(source)) == source.changeStamp)
-        return Finished;
-    if (const QString recorded = readConversionState(paths, destinationKey(source)); !recorded.isEmpty())
-        return recorded == accountDigest(conversion.destination.serverAccountId) ? Ready : Denied;
-    if (source.isSignedIn || source.username.isEmpty())
-        return keepsUsername(conversion) ? Ready : NeedsConsent;
-    return keepsUsername(conversion) ? NeedsConsent : Denied;
-}
-
-/// Returns true if an account may own the local entries of \p source.
-bool mayBeAdopted(const ProfilePaths &paths, const Version2Account &source)
-{
-    if (!readConversionState(paths, destinationKey(source)).isEmpty())
-        return true;
-    const auto database = openVersion2File(paths, {});
-    const auto isAdopted = database ? (*database)->hasAdopted(source) : database.error();
-    return isAdopted && *isAdopted;
-}
-
-/// Follows restoreBackup(): a backup was handed over by its owner, but every user of a data folder has its
-/// snapshots.
-Conversion::Status statusInChosenFile(const ProfilePaths &paths, const Conversion &conversion, bool isBackup)
-{
-    using enum Conversion::Status;
-    const bool isLocal = conversion.source.username.isEmpty();
-    if (isLocal && !mayBeAdopted(paths, conversion.source))
-        return Ready;
-    const bool isOwnAccount = !isLocal && keepsUsername(conversion);
-    if (isBackup || isOwnAccount)
-        return NeedsConsent;
-    return Denied;
-}
-
-/// The account has a new id, so its automatic backup would otherwise stop unnoticed.
-Result<void> continueAutomaticBackup(const ProfilePaths &paths, const Conversion &conversion)
-{
-    Account previous = conversion.destination;
-    previous.serverAccountId = conversion.source.id;
-    const QString folder = AutomaticBackup(paths, previous).status().folder;
-    const AutomaticBackup backup(paths, conversion.destination);
-    const bool shouldContinue =
-        keepsUsername(conversion) && !folder.isEmpty() && backup.status().folder.isEmpty();
-    return shouldContinue ? backup.setFolder(folder) : Result<void>();
-}
-
-/// Appends an account setting that states how much of the old feed has been converted. If another device has
-/// converted all that this device has synced, marks those \p records as superseded by any state that the
-/// account has.
-Result<void> applyFeedPosition(const DatabaseHandle &database, const Version2Position &position,
-                               QList<CarriedRecord> &records)
-{
-    if (position.feed.isEmpty())
-        return {};
-    const QString name = u"converted"_s;
-    TRY_ASSIGN(const auto reader, RecordReader::open(database));
-    TRY_ASSIGN(const auto earlier,
-               reader->records(Query(settingCollection().name).where(u"name"_s, Query::Equal, name)));
-    const bool isCovered = std::ranges::any_of(earlier, [&position](const Record &setting) {
-        const auto value = setting.fields.get<QString>(u"value"_s);
-        return value.section(u' ', 0, 0) == position.feed &&
-               value.section(u' ', 1).toLongLong() >= position.knownUpTo;
-    });
-    for (CarriedRecord &record : records) {
-        if (isCovered && record.local == record.server)
-            record.relation = CarriedRecord::Relation::Original;
+    double total = 0;
+    for (const Version2Account &source : sources)
+        total += double(source.entryCount + 1);
+    for (double start = 0; const Version2Account &source : sources) {
+        const double end = start + double(source.entryCount + 1) / total;
+        TRY(step(source, partOf(progress, std::exchange(start, end), end)));
     }
-    const Fields setting{{u"name"_s, name},
-                         {u"value"_s, u"%1 %2"_s.arg(position.feed).arg(position.pulledUpTo)}};
-    if (!isCovered)
-        records.append({settingCollection().name, RecordId::derived({}, encodeFields(setting)), setting,
-                        setting, CarriedRecord::Relation::Original});
     return {};
 }
 
-Result<QList<CarriedRecord>> readConvertedRecords(const ProfilePaths &paths, const Conversion &conversion,
-                                                  const Progress &progress)
-{
-    TRY_ASSIGN(const auto file, openVersion2File(paths, conversion.path));
-    TRY_ASSIGN(const auto records, file->records(conversion.source, progress));
-    TRY_ASSIGN(auto converted, convertVersion2Records(records, progress));
-    TRY_ASSIGN(const Version2Position position, file->position(conversion.source));
-    TRY(applyFeedPosition(paths.database(conversion.destination.id), position, converted));
-    return converted;
-}
+constexpr double readingShare = 0.5; ///< of the time for one account
 
-Result<CarryReport> runConversion(const ProfilePaths &paths, const Conversion &conversion,
-                                  const Progress &progress)
+/// One run of upgradeDataFolder().
+class FolderUpgrade
 {
-    TRY_ASSIGN(auto records, readConvertedRecords(paths, conversion, progress));
-    const DatabaseHandle database = paths.database(conversion.destination.id);
-    if (!conversion.path.isEmpty())
-        return carryRecords(database, std::move(records), progress);
+public:
+    FolderUpgrade(const ProfilePaths &paths, const Version2File &file) : m_paths(paths), m_file(file) {}
 
-    const Version2Account &source = conversion.source;
-    const QString destination = accountDigest(conversion.destination.serverAccountId);
-    if (const QString recorded = readConversionState(paths, destinationKey(source));
-        !recorded.isEmpty() && recorded != destination)
-        return Error{ErrorKind::InvalidArgument,
-                     u"the conversion was started for another account; sign in to that account"_s};
-    TRY(writeConversionState(paths, destinationKey(source), destination));
-    TRY_ASSIGN(const CarryReport report, carryRecords(database, std::move(records), progress));
-    TRY(continueAutomaticBackup(paths, conversion));
-    TRY(writeConversionState(paths, convertedStampKey(source), source.changeStamp));
-    return report;
-}
+    Result<void> run(const Progress &progress)
+    {
+        TRY_ASSIGN(const auto scratch, createScratchFolder(m_paths.databasePath()));
+        TRY_ASSIGN(const auto all, m_file.accounts());
+        m_isFirst = !QFile::exists(m_paths.databasePath());
+        if (m_isFirst)
+            m_target.path = scratch->filePath(u"upgraded"_s);
+        TRY_ASSIGN(m_earlierAccounts, AccountManager(m_target).serverAccounts());
+        m_keepsSignIn = std::ranges::all_of(m_earlierAccounts, [&all](const Account &account) {
+            return std::ranges::count(all, account.serverAccountId, &Version2Account::id) > 0;
+        });
+
+        QList<Version2Account> sources = all;
+        sources.removeIf([this](const Version2Account &source) {
+            return source.isRemoved ||
+                   (!m_isFirst && conversionState(m_paths, convertedStampKey(source)) == source.changeStamp);
+        });
+        TRY(forEachOldAccount(sources, progress, std::bind_front(&FolderUpgrade::upgradeAccount, this)));
+        if (m_isFirst &&
+            (QFileInfo(m_target.path + "-wal"_L1).size() > 0 ||
+             !QFile::rename(m_target.path, m_paths.databasePath()) || !syncFolder(m_paths.path())))
+            return Error{ErrorKind::DiskFull, u"cannot write %1"_s.arg(m_paths.databasePath())};
+        for (const Version2Account &source : std::as_const(sources))
+            TRY(setConversionState(m_paths, convertedStampKey(source), source.changeStamp));
+        for (const Version2Account &source : all) {
+            if (source.isRemoved)
+                TRY(eraseFromOldFiles(m_paths, source.owner));
+        }
+        return {};
+    }
+
+private:
+    Result<void> upgradeAccount(const Version2Account &source, const Progress &progress)
+    {
+        const QString journal = oldImportJournalPath(m_paths, source.key);
+        QHash<QByteArray, QByteArray> digests;
+        Version2File::EntryHandler addDigest;
+        if (QFile::exists(journal))
+            addDigest = [&digests](const RecordId &id, const Fields &old, const Fields &converted) {
+                if (id.isDerived())
+                    digests.insert(ImportHistory::digestOf(old), ImportHistory::digestOf(converted));
+            };
+        TRY_ASSIGN(CarriedAccount carried,
+                   m_file.convert(source, partOf(progress, 0, readingShare), addDigest));
+        carried.account.signedIn &= m_keepsSignIn;
+        carried.isBackup = false; // The user may have put a backup in place of the database.
+        TRY(followEarlierMove(source, carried));
+        TRY_ASSIGN(const AccountId id,
+                   carryAccount(m_target, std::move(carried), partOf(progress, readingShare, 1)));
+        if (m_isFirst || conversionState(m_paths, convertedStampKey(source)).isEmpty())
+            TRY(ImportHistory(m_paths.database(id)).addJournal(journal, digests));
+
+        // The user has followed the notes of 3.0, but has not converted this computer.
+        AccountManager accounts(m_target);
+        TRY_ASSIGN(const Account current, accounts.current());
+        if (source.owner.signedIn && current.signedIn && current.id != id &&
+            current.username.compare(source.owner.username, Qt::CaseInsensitive) == 0)
+            return accounts.markReplaced(id, current.id);
+        return {};
+    }
+
+    /// Keeps \p carried from adding the entries again that the user has moved after an earlier conversion.
+    Result<void> followEarlierMove(const Version2Account &source, CarriedAccount &carried) const
+    {
+        const auto upgraded = std::ranges::find(m_earlierAccounts, source.id, &Account::serverAccountId);
+        bool isEmptied = false;
+        if (upgraded != m_earlierAccounts.end()) {
+            TRY_ASSIGN(const qint64 count, AccountManager(m_target).recordCount(upgraded->id));
+            isEmptied = count == 0;
+        }
+        for (const Account &account : m_earlierAccounts) {
+            const bool isSuccessor =
+                isEmptied && account.id != upgraded->id &&
+                account.username.compare(source.owner.username, Qt::CaseInsensitive) == 0;
+            if (!isSuccessor && !source.owner.isLocalOnly())
+                continue;
+            TRY_ASSIGN(const auto ids, m_file.entryIds(source));
+            TRY_ASSIGN(const QSet<RecordId> moved, movedEntries(ids, m_target.withAccount(account.id)));
+            if (!moved.isEmpty() && isSuccessor)
+                carried.account = account;
+            else if (!moved.isEmpty())
+                removeEntries(carried, moved);
+        }
+        return {};
+    }
+
+    static void removeEntries(CarriedAccount &carried, const QSet<RecordId> &ids)
+    {
+        carried.records.removeIf([&ids](const CarriedRecord &record) { return ids.contains(record.id); });
+        carried.revisions.removeIf(
+            [&ids](const CarriedRevision &revision) { return ids.contains(revision.id); });
+        if (std::ranges::count(carried.records, entryCollection().name, &CarriedRecord::collection) == 0)
+            carried = {carried.account};
+    }
+
+    const ProfilePaths &m_paths;
+    const Version2File &m_file;
+    DatabaseHandle m_target = m_paths.database();
+    QList<Account> m_earlierAccounts; ///< those that the database had before this run
+    bool m_isFirst = false;           ///< the data folder has no current database
+    bool m_keepsSignIn = false;       ///< no user has signed in to another account with a later version
+};
 
 } // namespace
 
-bool awaitsConversion(const ProfilePaths &paths)
+bool needsUpgrade(const ProfilePaths &paths)
 {
-    return QFile::exists(version2DatabasePath(paths)) && !QFile::exists(conversionStatePath(paths));
+    if (!QFile::exists(oldDatabasePath(paths)))
+        return false;
+    if (!QFile::exists(paths.databasePath())) // The snapshots of a lost database are newer than the old one.
+        return listSnapshots(paths.databasePath()).isEmpty();
+    return conversionState(paths, fileStampKey) != oldFileStamp(paths);
 }
 
-Result<QList<Conversion>> findConversions(const ProfilePaths &paths, const QString &path)
+Result<void> upgradeDataFolder(const ProfilePaths &paths, const Progress &progress)
 {
-    QList<Conversion> conversions;
-    if (path.isEmpty() && !QFile::exists(version2DatabasePath(paths)))
-        return conversions;
-    const AccountManager accounts(paths.database());
-    TRY_ASSIGN(const Account current, accounts.current());
-    TRY_ASSIGN(const Account localOnly, accounts.localOnly());
-    TRY_ASSIGN(const auto file, openVersion2File(paths, path));
-    TRY_ASSIGN(const auto sources, file->accounts());
-    TRY_ASSIGN(const bool isBackup, file->isBackup());
-    const bool hasOwnAccount =
-        !current.isLocalOnly() && std::ranges::any_of(sources, [&](const Version2Account &source) {
-            return keepsUsername({path, source, current});
-        });
-    for (const Version2Account &source : sources) {
-        const bool wasStartedLocally = path.isEmpty() && readConversionState(paths, destinationKey(source)) ==
-                                                             accountDigest(localOnly.serverAccountId);
-        const bool staysLocal = source.username.isEmpty() || wasStartedLocally;
-        Conversion conversion{path, source, staysLocal ? localOnly : current};
-        if (path.isEmpty())
-            conversion.status = statusInDataFolder(paths, conversion);
-        else
-            conversion.status = statusInChosenFile(paths, conversion, isBackup);
-        // A user with an account under 2.0 is not the renamed owner of another one.
-        if (conversion.status == Conversion::Status::NeedsConsent && hasOwnAccount &&
-            !keepsUsername(conversion))
-            conversion.status = Conversion::Status::Denied;
-        conversions += conversion;
-    }
-    return conversions;
-}
-
-Result<CarryReport> runConversions(const ProfilePaths &paths, const QList<Conversion> &conversions,
-                                   const Progress &progress)
-{
-    CarryReport total;
-    for (const Conversion &conversion : conversions) {
-        TRY_ASSIGN(const CarryReport report, runConversion(paths, conversion, progress));
-        total.written += report.written;
-        total.known += report.known;
-        total.conflicting += report.conflicting;
-    }
-    return total;
-}
-
-QStringList version2Files(const ProfilePaths &paths)
-{
-    const QDir folder(paths.path());
-    QStringList files =
-        folder.entryList({u"daybook.sqlite"_s, u"daybook.sqlite-wal"_s, u"daybook.sqlite-shm"_s,
-                          u"daybook.sqlite.snapshots"_s, u"daybook.sqlite.new-*"_s, version2DamagedFiles,
-                          u"import-journal-*.bin"_s, u"import-options-*.ini"_s, u"second-device-*"_s});
-    for (QString &file : files)
-        file = folder.filePath(file);
-    return files;
-}
-
-bool hasUnconvertedData(const ProfilePaths &paths)
-{
-    if (!QDir(paths.path()).entryList({version2DamagedFiles}).isEmpty())
-        return true;
-    const QString database = version2DatabasePath(paths);
-    if (!QFile::exists(database))
-        return !listSnapshots(database).isEmpty();
-    const auto conversions = findConversions(paths);
-    return !conversions || std::ranges::count(*conversions, Conversion::Status::Finished,
-                                              &Conversion::status) < conversions->size();
-}
-
-Result<void> eraseVersion2Files(const ProfilePaths &paths)
-{
-    for (const QStringList files = version2Files(paths); const QString &path : files) {
-        const bool isRemoved = QFileInfo(path).isDir() ? QDir(path).removeRecursively() : QFile::remove(path);
-        if (!isRemoved)
-            return Error{ErrorKind::InvalidArgument,
-                         u"cannot delete %1; quit Daybook 2.0, and check the permissions"_s.arg(path)};
-    }
-    QFile::remove(conversionStatePath(paths));
-    return {};
-}
-
-ErasureOffer erasureOffer(const ProfilePaths &paths)
-{
-    return static_cast<ErasureOffer>(readConversionState(paths, erasureOfferKey).toInt());
-}
-
-Result<void> setErasureOffer(const ProfilePaths &paths, ErasureOffer offer)
-{
-    if (version2Files(paths).isEmpty())
+    if (!needsUpgrade(paths))
         return {};
-    return writeConversionState(paths, erasureOfferKey, QString::number(static_cast<int>(offer)));
+    QLockFile lock(paths.path() + "/conversion.lock"_L1);
+    lock.setStaleLockTime(0);
+    // If the lock file cannot be written, the next step fails too, and names the cause.
+    while (!lock.tryLock(std::chrono::milliseconds(100)) && lock.error() == QLockFile::LockFailedError)
+        TRY(progress.check());
+    if (!needsUpgrade(paths))
+        return {};
+    const QString stamp = oldFileStamp(paths);
+    TRY_ASSIGN(const auto file, Version2File::open(oldDatabasePath(paths), paths.databasePath()));
+    TRY(FolderUpgrade(paths, *file).run(progress));
+    return setConversionState(paths, fileStampKey, stamp);
+}
+
+bool isCurrentAccountInUse(const ProfilePaths &paths)
+{
+    if (!QFile::exists(paths.databasePath()))
+        return false;
+    const AccountManager accounts(paths.database());
+    const auto current = accounts.current();
+    const auto count =
+        current ? accounts.recordCount(current->id, {entryCollection().name}) : current.error();
+    return count && *count > 0;
+}
+
+Result<void> convertOldFile(const QString &path, const QString &databasePath, const DatabaseHandle &target,
+                            const Progress &progress, std::optional<qint64> accountKey)
+{
+    TRY_ASSIGN(const auto file, Version2File::open(path, databasePath));
+    TRY_ASSIGN(auto sources, file->accounts());
+    if (accountKey)
+        sources.removeIf([&accountKey](const Version2Account &source) { return source.key != accountKey; });
+    return forEachOldAccount(
+        sources, progress, [&](const Version2Account &source, const Progress &part) -> Result<void> {
+            TRY_ASSIGN(CarriedAccount carried, file->convert(source, partOf(part, 0, readingShare)));
+            carried.isBackup |= accountKey.has_value();
+            TRY(carryAccount(target, std::move(carried), partOf(part, readingShare, 1)));
+            return {};
+        });
+}
+
+Result<void> dropRecordsConvertedElsewhere(const ProfilePaths &paths, AccountId source, AccountId target)
+{
+    // Each conversion by 3.0 has added a setting with its feed and its position in that feed.
+    TRY_ASSIGN(const auto reader, RecordReader::open(paths.database(target)));
+    TRY_ASSIGN(
+        const auto marks,
+        reader->records(Query(settingCollection().name).where(u"name"_s, Query::Equal, u"converted"_s)));
+    if (marks.isEmpty())
+        return {};
+    const auto file = Version2File::open(oldDatabasePath(paths), paths.databasePath());
+    if (!file) // The user is then asked about each difference.
+        return {};
+    TRY_ASSIGN(const auto known, AccountManager(paths.database()).serverAccounts());
+    TRY_ASSIGN(const auto oldAccounts, (*file)->accounts());
+    const auto upgraded = std::ranges::find(known, source, &Account::id);
+    if (upgraded == known.end())
+        return {};
+    const auto old = std::ranges::find(oldAccounts, upgraded->serverAccountId, &Version2Account::id);
+    if (old == oldAccounts.end())
+        return {};
+    TRY_ASSIGN(const Version2Position position, (*file)->position(*old));
+    const bool isCovered = std::ranges::any_of(marks, [&position](const Record &mark) {
+        const auto value = mark.fields.get<QString>(u"value"_s);
+        return value.section(u' ', 0, 0) == position.feed &&
+               value.section(u' ', 1).toLongLong() >= position.knownUpTo;
+    });
+    return isCovered ? dropCarriedRecords(paths.database(source)) : Result<void>();
 }
 
 } // namespace daybook

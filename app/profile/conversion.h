@@ -1,57 +1,38 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "models/conversion/version2file.h"
 
-#include <DaybookSync/Account>
 #include <DaybookSync/Progress>
 
+#include <optional>
+
 /// \file
-/// Converts the data of Daybook 2.0 into the accounts of a data folder; see compatibility.md. The functions
-/// block, and may be called on any thread.
+/// Converts the databases of Daybook 2.0 and earlier; see compatibility.md. The functions block, may be
+/// called on any thread, and report a problem with an old file like Version2File.
 
 namespace daybook {
 
-/// The conversion of one account of Daybook 2.0.
-struct Conversion
-{
-    /// Describes whether the current user may run the conversion.
-    enum class Status {
-        Ready,
-        NeedsConsent, ///< the destination may be the account of another user
-        Denied,       ///< the data belongs to another user
-        Finished,
-    };
+/// Returns true if the data folder has an old database that upgradeDataFolder() has not read in its present
+/// state. Opens no database.
+bool needsUpgrade(const ProfilePaths &paths);
 
-    QString path; ///< the file that the user has chosen, or empty for the database in the data folder
-    Version2Account source;
-    Account destination; ///< the current account or the local-only account
-    Status status = Status::Ready;
-};
+/// Adds the accounts of the old database to the database of the data folder, except those that version 3.0
+/// has converted. If an old program has changed an account since, adds these changes.
+///
+/// A new database appears only when it is complete. After a failure, calling the function again is safe.
+Result<void> upgradeDataFolder(const ProfilePaths &paths, const Progress &progress);
 
-/// Returns true if the data folder has a 2.0 database that no user has started to convert. Opens no file.
-bool awaitsConversion(const ProfilePaths &paths);
-/// Returns a conversion for each account in the file at \p path. If \p path is empty, reads the 2.0 database
-/// of the data folder, if there is one. Fails like Version2File::open().
-Result<QList<Conversion>> findConversions(const ProfilePaths &paths, const QString &path = {});
-/// Records the destination of each of \p conversions, and converts its records. Never modifies the old files.
-/// After an interruption, findConversions() returns the same destination, and running it again writes the
-/// rest.
-Result<CarryReport> runConversions(const ProfilePaths &paths, const QList<Conversion> &conversions,
-                                   const Progress &progress);
+/// Returns true if the current account has records, so that it can be used although the upgrade has failed.
+bool isCurrentAccountInUse(const ProfilePaths &paths);
 
-/// Returns the files and folders of Daybook 2.0 in the data folder that can contain entries.
-QStringList version2Files(const ProfilePaths &paths);
-/// Returns true if erasing version2Files() may lose data, because an account is not converted or cannot be
-/// read.
-bool hasUnconvertedData(const ProfilePaths &paths);
-Result<void> eraseVersion2Files(const ProfilePaths &paths);
+/// Converts the old database or backup at \p path to the new file of \p target. The temporary files are next
+/// to \p databasePath. If \p accountKey is set, the result is a backup of that Version2Account.
+Result<void> convertOldFile(const QString &path, const QString &databasePath, const DatabaseHandle &target,
+                            const Progress &progress, std::optional<qint64> accountKey = {});
 
-/// Specifies when the window offers eraseVersion2Files(). The values are stored.
-enum class ErasureOffer { AfterConversion = 0, Now = 1, Declined = 2 };
-
-ErasureOffer erasureOffer(const ProfilePaths &paths);
-/// Does nothing if there are no version2Files().
-Result<void> setErasureOffer(const ProfilePaths &paths, ErasureOffer offer);
+/// Prepares the transfer of the upgraded account \p source to \p target, its successor on a new server. If
+/// version 3.0 has converted the synced records of \p source on another computer, removes them, because they
+/// would revert the changes and deletions since then.
+Result<void> dropRecordsConvertedElsewhere(const ProfilePaths &paths, AccountId source, AccountId target);
 
 } // namespace daybook

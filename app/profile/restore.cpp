@@ -1,11 +1,15 @@
 #include "app/profile/restore.h"
 
 #include "app/profile/automaticbackup.h"
+#include "app/profile/conversion.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/trackerrecord.h"
 
 #include <DaybookSync/Backup>
 #include <DaybookSync/LostRecords>
+#include <DaybookSync/SnapshotFolder>
+
+#include <QTemporaryDir>
 
 namespace daybook {
 
@@ -76,15 +80,38 @@ Result<void> skipInactiveDays(const DatabaseHandle &database, const RestoreReque
     return {};
 }
 
-} // namespace
-
-Result<RestoreReport> restoreAccount(const DatabaseHandle &database, RestoreRequest request,
-                                     const Progress &progress)
+Result<RestoreReport> restoreCurrentFile(const DatabaseHandle &database, RestoreRequest request,
+                                         const Progress &progress)
 {
     if (!request.isPreview)
         TRY(skipInactiveDays(database, request, progress));
     request.restoredFields = withNewerData;
     return restoreBackup(database, request, progress);
+}
+
+} // namespace
+
+Result<RestoreReport> restoreAccount(const DatabaseHandle &database, const RestoreRequest &request,
+                                     const Progress &progress)
+{
+    const auto report = restoreCurrentFile(database, request, progress);
+    return !report && report.error().code == storecode::tooOld ? restoreOldFile(database, request, progress)
+                                                               : report;
+}
+
+Result<RestoreReport> restoreOldFile(const DatabaseHandle &database, const RestoreRequest &request,
+                                     const Progress &progress, std::optional<qint64> accountKey)
+{
+    TRY_ASSIGN(const auto scratch, createScratchFolder(database.path));
+    RestoreRequest converted = request;
+    converted.path = scratch->filePath(u"converted"_s);
+    TRY(convertOldFile(request.path, database.path, {converted.path, database.schema}, progress, accountKey));
+    const auto report = restoreCurrentFile(database, converted, progress);
+    if (report)
+        return report;
+    Error error = report.error();
+    error.detail.replace(converted.path, request.path);
+    return error;
 }
 
 Result<std::optional<RestoredData>> restoreLostData(const ProfilePaths &paths, const Account &account,

@@ -11,10 +11,15 @@ namespace daybook {
 
 /// Works like restoreBackup(), but a selected record keeps the newer data on which other records depend.
 ///
-/// A tracker keeps its later fields and formulas, a rule its skipped days, and an entry its period and
-/// imported row. If a tracker becomes active again, nothing is due for the time in which it was not.
-Result<RestoreReport> restoreAccount(const DatabaseHandle &database, RestoreRequest request,
+/// The file can be from any earlier version. A tracker keeps its later fields and formulas, a rule its
+/// skipped days, and an entry its period and imported row. If a tracker becomes active again, nothing is due
+/// for the time in which it was not.
+Result<RestoreReport> restoreAccount(const DatabaseHandle &database, const RestoreRequest &request,
                                      const Progress &progress);
+
+/// Works like restoreAccount() for a file of Daybook 2.0 or earlier. See convertOldFile() for \p accountKey.
+Result<RestoreReport> restoreOldFile(const DatabaseHandle &database, const RestoreRequest &request,
+                                     const Progress &progress, std::optional<qint64> accountKey = {});
 
 /// The result of restoreLostData().
 struct RestoredData

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <DaybookSync/CarriedRecords>
-#include <DaybookSync/Progress>
 
 #include <QCoreApplication>
 #include <QSqlDatabase>
@@ -12,26 +11,27 @@ class QTemporaryDir;
 
 namespace daybook {
 
-/// An account that has records in a Version2File.
+/// An account of a Version2File.
 struct Version2Account
 {
-    qint64 key = 0;          ///< identifies the account within the file
-    QString id = {};         ///< the id on its server, or the id of the period of local entries
-    QString username = {};   ///< of the owner; empty for local entries that no account owns
-    bool isSignedIn = false; ///< the owner was signed in
+    qint64 key = 0;  ///< identifies the account within the file
+    QString id = {}; ///< the id on its server, or the id of the period of local entries
+    /// The owner of the records. During an unfinished move, the local entries belong to its target.
+    Account owner = {};
     qint64 entryCount = 0;
     QString changeStamp = {}; ///< changes when a record is added, edited or deleted
+    bool isRemoved = false;   ///< the user has removed its data, but that was interrupted
 };
 
-/// The position of a device in the change feed of its 2.0 server.
+/// The position of a device in the change feed of its server.
 struct Version2Position
 {
-    QString feed = {};     ///< identifies the account and the server's epoch; empty without a server
-    qint64 pulledUpTo = 0; ///< the device has all changes up to this number
-    qint64 knownUpTo = 0;  ///< the device has no synced state with a higher number
+    QString feed = {};    ///< identifies the account and the server's epoch; empty without a server
+    qint64 knownUpTo = 0; ///< the device has no synced state with a higher number
 };
 
-/// Reads a database, snapshot or backup of Daybook 2.0. Use it only in the thread that opened it.
+/// Reads a database, snapshot or backup of Daybook 0.1, 1.0 or 2.0 in the form of 2.0. Use it only in the
+/// thread that opened it.
 ///
 /// A problem with the file is reported with the code `FILE_ERROR` and translated sentences.
 class Version2File
@@ -45,27 +45,39 @@ public:
     ~Version2File();
     Q_DISABLE_COPY_MOVE(Version2File)
 
+    /// Erases the accounts with \p keys from the file at \p path, which its own release can still open.
+    static Result<void> eraseAccounts(const QString &path, const QList<qint64> &keys);
+
+    /// Returns the accounts, most recent sign-in first. The local-only account is last.
     Result<QList<Version2Account>> accounts() const;
-    Result<bool> isBackup() const;
-    /// Returns true if the local entries of \p account, which is from an earlier copy, were moved to an
-    /// account.
-    Result<bool> hasAdopted(const Version2Account &account) const;
     Result<Version2Position> position(const Version2Account &account) const;
-    /// Returns the records and tombstones of \p account in the format of 2.0.
-    Result<QList<CarriedRecord>> records(const Version2Account &account, const Progress &progress) const;
+    /// Returns the ids of the entries of \p account, and of its deleted entries that have a revision.
+    Result<QList<RecordId>> entryIds(const Version2Account &account) const;
+
+    /// Receives the fields of a local entry before and after its conversion, and its old id.
+    using EntryHandler = std::function<void(const RecordId &, const Fields &, const Fields &)>;
+    /// Returns the complete \p account, converted for daybookSchema().
+    Result<CarriedAccount> convert(const Version2Account &account, const Progress &progress,
+                                   const EntryHandler &onEntry = {}) const;
 
 private:
+    using RowVisitor = std::function<Result<void>(const QSqlQuery &)>;
+    using RecordVisitor = std::function<Result<void>(CarriedRecord)>;
+
     Version2File(QString path, std::unique_ptr<QTemporaryDir> folder);
 
     Result<void> openCopy();
+    Result<void> prepareCopy() const;
     Error fileError(const QString &text) const;
+    Error copyError() const;
     Error damageError() const;
-    Result<void> forEachRow(const QString &sql, const QVariant &parameter,
-                            const std::function<Result<void>(const QSqlQuery &)> &visit) const;
+    Result<void> forEachRow(const QString &sql, const QVariant &parameter, const RowVisitor &visit) const;
     Result<QVariant> selectValue(const QString &sql, const QVariant &parameter = {}) const;
     Result<Collection> layoutOf(const QString &name) const;
-    Result<QList<CarriedRecord>> readTable(const QString &name, qint64 account,
-                                           const Progress &progress) const;
+    Result<void> forEachRecord(const QString &collection, qint64 account, const RecordVisitor &visit) const;
+    Result<void> forEachTombstone(qint64 account, const RecordVisitor &visit) const;
+    Result<QList<CarriedRevision>> revisions(qint64 account) const;
+    Result<CarriedAccount> accountState(const Version2Account &account) const;
 
     QString m_path;
     std::unique_ptr<QTemporaryDir> m_folder;

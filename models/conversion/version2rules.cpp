@@ -40,6 +40,18 @@ EntryTime convertEntryTime(const OffsetDateTime &recordedAt)
     return isDateOnly ? EntryTime(time.date()) : time;
 }
 
+OffsetDateTime encodeEntryTime(const EntryTime &time)
+{
+    const std::chrono::sys_days nextDay(std::chrono::days(QDate(1970, 1, 1).daysTo(time.date()) + 1));
+    return time.time().value_or(OffsetDateTime{Instant(nextDay) - Milliseconds(2)});
+}
+
+RecordId Version2Rules::idOf(const QString &key)
+{
+    constexpr QUuid ruleNamespace(0x5c2f9b7d, 0x31e4, 0x4a86, 0xb3, 0x0d, 0x72, 0xe9, 0x48, 0x1a, 0xc6, 0x5f);
+    return RecordId(QUuid::createUuidV5(ruleNamespace, key));
+}
+
 std::optional<Occurrence> Version2Rules::occurrenceOf(const RecordId &entryId) const
 {
     // The id starts with the first day of the period.

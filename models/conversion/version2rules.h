@@ -7,11 +7,16 @@ namespace daybook {
 /// Converts the time of an entry of Daybook 2.0, where the local time 23:59:59.998 marked a date without a
 /// time.
 EntryTime convertEntryTime(const OffsetDateTime &recordedAt);
+/// Reverses convertEntryTime().
+OffsetDateTime encodeEntryTime(const EntryTime &time);
 
 /// Converts the rules for recurring entries of Daybook 2.0, and recognizes the entries that they created.
 class Version2Rules
 {
 public:
+    /// Returns the id of the record of the rule with \p key.
+    static RecordId idOf(const QString &key);
+
     /// Makes the occurrences of the rule record \p id with \p key known.
     void addRule(const RecordId &id, const QString &key) { m_keys.insert(id, key); }
 

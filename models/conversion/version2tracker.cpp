@@ -113,13 +113,13 @@ Version2Tracker::Version2Tracker(const Fields &record)
                 .monthStartDay = numberBetween(record, u"monthStartDay"_s, 1, 31),
                 .group = record.get<QString>(u"groupName"_s),
                 .position = record.get<QString>(u"position"_s),
-                .person = record.get<QString>(u"person"_s)}
+                .person = record.get<QString>(u"person"_s)},
+      m_key(record.get<QString>(u"key"_s))
 {
-    const auto key = record.get<QString>(u"key"_s);
     if (m_tracker.name.isEmpty())
-        m_tracker.name = nameForVersion2Key(key);
+        m_tracker.name = nameForVersion2Key(m_key);
     if (m_tracker.color.isEmpty())
-        m_tracker.color = colorForVersion2Key(key);
+        m_tracker.color = colorForVersion2Key(m_key);
     if (m_tracker.kind == TrackerKind::Measurement && record.get<bool>(u"dailyTotal"_s))
         m_tracker.kind = TrackerKind::DailyTotal;
     addFields(record);
@@ -132,6 +132,23 @@ Version2Tracker::Version2Tracker(const Fields &record)
             convert(m_tracker.fields.constFirst(), record.get<Decimal>(u"defaultValue"_s), typedCopies);
     }
     setState(record);
+}
+
+Version2Tracker Version2Tracker::fromConverted(const Tracker &converted)
+{
+    Version2Tracker old;
+    old.m_tracker = converted;
+    old.m_storedUnits.clear();
+    for (const TrackerField &field : converted.fields) {
+        if (!field.hasHadOtherUnit)
+            old.m_storedUnits.insert(field.key, field.displayUnit());
+    }
+    return old;
+}
+
+QSet<QString> Version2Tracker::foldedNames() const
+{
+    return {foldCase(m_tracker.name), foldCase(m_key), foldCase(nameForVersion2Key(m_key))};
 }
 
 void Version2Tracker::addFields(const Fields &record)

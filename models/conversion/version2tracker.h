@@ -15,12 +15,21 @@ public:
     /// Converts the \p record of a tracker. For a category without a record, it has only the member `key`.
     explicit Version2Tracker(const Fields &record = {});
 
+    /// Describes the old tracker whose conversion is \p converted. A field that has had several units has no
+    /// storedUnit().
+    static Version2Tracker fromConverted(const Tracker &converted);
+
     /// Adds \p setting if it is a target, a tariff or a skipped day.
     void addSetting(const Fields &setting);
     /// Converts the values, the label and the note of \p entry. Fails if its values are damaged.
     Result<EntryFields> contentOf(const Fields &entry) const;
 
     const Tracker &tracker() const { return m_tracker; }
+    /// Returns the unit of the bare numbers of the field \p key.
+    QString storedUnit(const QString &key) const { return m_storedUnits.value(key); }
+    /// Returns the case-folded names under which a sensor may know the tracker: the current and the first
+    /// one.
+    QSet<QString> foldedNames() const;
 
 private:
     void addFields(const Fields &record);
@@ -32,6 +41,7 @@ private:
     std::optional<Quantity> convertText(const TrackerField &field, const QString &text) const;
 
     Tracker m_tracker;
+    QString m_key;
     QMap<QString, QString> m_storedUnits; ///< the unit of the bare numbers, by field key
 };
 

@@ -26,11 +26,12 @@ public:
     /// Parses \p row. If it has no id of a tracker, it must name one of \p trackers.
     ExportedRow parse(const CsvRow &row, const QList<Tracker> &trackers);
 
+    QString text(const CsvRow &row, const QString &name) const; ///< empty if there is no such column
+    std::optional<Decimal> number(const CsvRow &row, int index) const;
+    std::optional<EntryTime> readTime(const CsvRow &row); ///< reads the columns `date` and `time`
+
 private:
     int column(const QString &name) const { return int(m_table.header.indexOf(name)); }
-    QString text(const CsvRow &row, const QString &name) const;
-    std::optional<Decimal> number(const CsvRow &row, int index) const;
-    std::optional<EntryTime> readTime(const CsvRow &row);
 
     const Table &m_table;
     const QMap<int, int>

@@ -5,6 +5,7 @@
 #include "models/import/importwriter.h"
 #include "models/import/parsers/jsonarraysplitter.h"
 #include "models/import/readers/importsource.h"
+#include "models/import/version2export.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
@@ -23,23 +24,6 @@ namespace daybook {
 namespace {
 
 constexpr qint64 jsonChunkSize = 65'536;
-
-/// Identifies an export of Daybook 2.0 or earlier, whose values have no units.
-constexpr QLatin1StringView outdatedTimeName("recordedAt");
-
-Error outdatedExportError()
-{
-    return importFileError(
-        ExportReader::tr("Daybook 2.0 or earlier has exported this file, and its format cannot be read. "
-                         "Convert the database or a backup of that version instead."));
-}
-
-bool isOutdatedJsonExport(const QByteArray &head)
-{
-    static const QRegularExpression firstMembers(
-        uR"re(\A\W*"entries"\W*("trackers"|"clientEntryId":[^{}]*"recordedAt":))re"_s);
-    return QString::fromUtf8(head).contains(firstMembers);
-}
 
 SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
 {
@@ -108,26 +92,31 @@ bool ExportReader::isJsonExport(const QByteArray &head)
     static const QRegularExpression start(uR"(\A\x{feff}?\s*(\{|\[\s*\{))"_s);
     static const QRegularExpression noEntries(uR"(\A\x{feff}?\s*(\{\s*"entries"\s*:\s*)?\[\s*\])"_s);
     const QString text = QString::fromUtf8(head);
-    return text.contains(noEntries) || isOutdatedJsonExport(head) ||
+    return text.contains(noEntries) || Version2Export::isJson(head) ||
            (text.contains(start) && head.contains("\"trackerId\"") && head.contains("\"date\""));
 }
 
 bool ExportReader::isCsvExport(const Table &table)
 {
     const QStringList &header = table.header;
-    return (header.contains(trackerIdColumnName) && header.contains(u"date")) ||
-           (header.contains(outdatedTimeName) && header.contains(entryIdColumnName));
+    return (header.contains(trackerIdColumnName) && header.contains(u"date")) || Version2Export::isCsv(table);
 }
 
 /// Reads the file twice, because the definitions follow the entries but must be stored before them.
 Result<void> ExportReader::readJson(QIODevice &device)
 {
-    if (isOutdatedJsonExport(device.peek(jsonChunkSize)))
-        return outdatedExportError();
     if (!m_request.options.tracker.isEmpty())
         return importFileError(
             tr("The entries of a JSON export keep their trackers. Import it without choosing a "
                "tracker, and then merge the trackers."));
+    if (Version2Export::isJson(device.peek(jsonChunkSize))) {
+        Version2Export old;
+        TRY(forEachJsonElement(device, Pass::Definitions, [&old](const JsonElement &element) {
+            old.add(element);
+            return Result<void>();
+        }));
+        return importOldExport(old);
+    }
     const auto isDefinition = [](const JsonElement &element) {
         return QLatin1StringView(element.arrayName) == definitionsColumnName;
     };
@@ -163,23 +152,63 @@ Result<void> ExportReader::forEachJsonElement(QIODevice &device, Pass pass,
     return {};
 }
 
-Result<void> ExportReader::readCsv(const Table &table)
+/// Reports the format that \p parser has found. Returns false if the user must answer a question first.
+bool ExportReader::acceptCsvFormat(const CsvExportParser &parser, const QStringList &header)
 {
-    if (table.header.contains(outdatedTimeName))
-        return outdatedExportError();
-    CsvExportParser parser(table, m_request.options.format);
     const ImportSource &source = *m_report.source;
     m_report.format = parser.format();
     m_report.format.encoding = source.format.encoding;
     m_report.format.separator = source.format.separator;
     m_report.notices += source.notices;
     m_report.question = source.question ? source.question : parser.question();
-    if (m_report.question)
-        return {};
     for (const Field &field : optionalColumnFields()) {
-        if (!table.header.contains(field.name))
+        if (!header.contains(field.name))
             m_writer.ignoreField(field.name);
     }
+    return !m_report.question;
+}
+
+Result<void> ExportReader::readOldCsv(const Table &table)
+{
+    CsvExportParser parser(table, m_request.options.format);
+    if (!acceptCsvFormat(parser, table.header))
+        return {};
+    Version2Export old;
+    for (qsizetype i = 0; i < table.rowCount(); ++i) {
+        TRY(m_progress.check());
+        old.add(table, table.row(i), parser);
+    }
+    return importOldExport(old);
+}
+
+Result<void> ExportReader::importOldExport(const Version2Export &old)
+{
+    const auto [definitions, rows] = old.convert(m_trackers);
+    m_definitions = definitions;
+    QList<RecordId> trackerIds;
+    for (const ExportedRow &row : rows) {
+        const auto *entry = std::get_if<ImportedEntry>(&row);
+        if (entry && !trackerIds.contains(EntryFields::from(entry->fields).trackerId))
+            trackerIds += EntryFields::from(entry->fields).trackerId;
+    }
+    TRY(m_request.options.tracker.isEmpty() ? restoreTrackers() : mapToChosenTracker(trackerIds));
+    if (m_report.question)
+        return {};
+    for (qsizetype i = 0; i < rows.size(); ++i) {
+        if (i % ImportWriter::batchSize == 0)
+            TRY(m_progress.report({.fraction = double(i) / double(rows.size())}));
+        TRY(append(rows[i]));
+    }
+    return finish();
+}
+
+Result<void> ExportReader::readCsv(const Table &table)
+{
+    if (Version2Export::isCsv(table))
+        return readOldCsv(Version2Export::withCurrentHeader(table));
+    CsvExportParser parser(table, m_request.options.format);
+    if (!acceptCsvFormat(parser, table.header))
+        return {};
 
     QList<RecordId> trackerIds;
     for (qsizetype i = 0; i < table.rowCount(); ++i) {

@@ -13,6 +13,7 @@ namespace daybook {
 
 class EntryStore;
 class ImportWriter;
+class Version2Export;
 struct JsonElement;
 
 /// Imports a file that Daybook has exported. Its entries need no profile, keep their ids, and are not checked
@@ -34,9 +35,9 @@ public:
     static bool isJsonExport(const QByteArray &head); ///< \p head is the beginning of a file
     static bool isCsvExport(const Table &table);
 
-    /// Streams \p device, which must be seekable. Fails with an importFileError() if the format is outdated.
+    /// Streams \p device, which must be seekable.
     Result<void> readJson(QIODevice &device);
-    Result<void> readCsv(const Table &table); ///< fails like readJson()
+    Result<void> readCsv(const Table &table);
 
 private:
     /// The first pass over a JSON file reports a truncated file, and the second pass reports the progress.
@@ -44,6 +45,9 @@ private:
 
     Result<void> forEachJsonElement(QIODevice &device, Pass pass,
                                     const std::function<Result<void>(const JsonElement &)> &visit);
+    bool acceptCsvFormat(const CsvExportParser &parser, const QStringList &header);
+    Result<void> readOldCsv(const Table &table);
+    Result<void> importOldExport(const Version2Export &old);
     void readDefinition(const QByteArray &json, qint64 line);
     Result<void> restoreTrackers();
     Result<QList<RecordChange>> changesToRestore(const Tracker &exported) const;

@@ -152,11 +152,20 @@ RecordId ImportHistory::idOfField(const RecordId &trackerId, const QString &key)
     return RecordId(QUuid::createUuidV5(trackerId.uuid(), u"field "_s + key));
 }
 
+Result<void> ImportHistory::addJournal(const QString &path,
+                                       const QHash<QByteArray, QByteArray> &digests) const
+{
+    TRY_ASSIGN(QByteArray records, readJournal(path));
+    for (qsizetype at = hashSize + idSize; at < records.size(); at += journalRecordSize) {
+        if (const auto digest = digests.constFind(records.sliced(at, hashSize)); digest != digests.cend())
+            records.replace(at, hashSize, *digest);
+    }
+    return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
+}
+
 Result<void> ImportHistory::moveTo(const ImportHistory &target) const
 {
-    TRY_ASSIGN(const QByteArray records, readJournal(m_journalPath));
-    if (!records.isEmpty())
-        TRY(appendToJournal(target.m_journalPath, records));
+    TRY(target.addJournal(m_journalPath, {}));
     return removeAll();
 }
 

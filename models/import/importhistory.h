@@ -33,6 +33,9 @@ public:
     static QByteArray updateDigestOf(const Fields &fields);
     static RecordId idOfField(const RecordId &trackerId, const QString &key);
 
+    /// Appends the journal of Daybook 2.0 at \p path, if it exists. \p digests maps the digestOf() old fields
+    /// to that of their conversion.
+    Result<void> addJournal(const QString &path, const QHash<QByteArray, QByteArray> &digests) const;
     Result<void> moveTo(const ImportHistory &target) const;
     Result<void> removeAll() const;
 

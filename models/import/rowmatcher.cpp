@@ -5,6 +5,7 @@
 #include "models/import/incomeclassifier.h"
 #include "models/import/pairfinder.h"
 #include "models/import/rowidentity.h"
+#include "models/import/version1ids.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
@@ -180,6 +181,8 @@ Result<void> RowMatcher::match(const Progress &progress)
     TRY(deriveIds(progress));
     numberOccurrences();
     TRY(matchIds(progress));
+    if (m_request.skipDuplicates && !m_request.restoresDeleted)
+        TRY(matchDeletedVersion1Rows(progress));
     rejectInvalidValues();
     QList<RecordId> trackerIds;
     for (const ImportSeries &series : std::as_const(m_report.series)) {
@@ -399,6 +402,29 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
             } else if (isDeleted && m_outcomes[i] == Outcome::New && !m_request.restoresDeleted) {
                 m_outcomes[i] = Outcome::Deleted;
             }
+        }
+    }
+    return {};
+}
+
+/// The rows of version 1.0 that still exist are found by their contents.
+Result<void> RowMatcher::matchDeletedVersion1Rows(const Progress &progress)
+{
+    for (qsizetype index = 0; const ImportPlan::Part &part : m_plan.parts()) {
+        QList<bool> isOld;
+        for (const SeriesDestination &destination : part.destinations)
+            isOld += m_trackers.forId(destination.trackerId).stored.record &&
+                     std::ranges::any_of(m_trackers.originsOf(destination.trackerId), Version1Ids::appliesTo);
+        Version1Ids oldIds(*part.reader);
+        for (const RowEntry &entry : part.reader->entries()) {
+            Outcome &outcome = m_outcomes[index++];
+            if (!isOld[entry.series])
+                continue;
+            TRY(progress.check());
+            const RecordId id = oldIds.next(entry, part.reader->contentOf(entry));
+            TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {id}));
+            if (outcome == Outcome::New && states.first() == IdState::Deleted)
+                outcome = Outcome::Deleted;
         }
     }
     return {};

@@ -61,6 +61,7 @@ private:
     Result<void> deriveIds(const Progress &progress);
     void numberOccurrences();
     Result<void> matchIds(const Progress &progress);
+    Result<void> matchDeletedVersion1Rows(const Progress &progress);
     void rejectInvalidValues();
     Result<void> compareKnownRow(qsizetype index, const RecordId &id);
     Result<void> findRepeatedImports(const RecordId &trackerId, const Progress &progress);

@@ -1301,10 +1301,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>파일의 트래커 사용</translation>
     </message>
     <message>
-        <source>Daybook 2.0 or earlier has exported this file, and its format cannot be read. Convert the database or a backup of that version instead.</source>
-        <translation>Daybook 2.0 이하에서 내보낸 파일이므로 형식을 읽을 수 없습니다. 대신 해당 버전의 데이터베이스나 백업을 변환하세요.</translation>
-    </message>
-    <message>
         <source>Rows that differ from their stored entries and are not applied: %L1. Lines: %2. To use the values of the file, edit these entries in Daybook, or delete them and import the file again.</source>
         <translation>저장된 기록과 달라 적용하지 않는 행: %L1개. 줄: %2. 파일의 값을 사용하려면 Daybook에서 해당 기록을 편집하거나, 삭제한 뒤 파일을 다시 가져오세요.</translation>
     </message>
@@ -3391,6 +3387,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Recovering entries…</source>
         <translation>기록을 복구하는 중…</translation>
     </message>
+    <message>
+        <source>Upgrading your data…</source>
+        <translation>데이터를 업그레이드하는 중…</translation>
+    </message>
 </context>
 <context>
     <name>ReportDocument</name>
@@ -5185,11 +5185,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
-    <name>Version2File</name>
+    <name>Version2Export</name>
     <message>
-        <source>The file %1 is not from Daybook 2.0, and was not modified. Open a file of version 1.0 with version 2.0 first, and restore a later backup instead.</source>
-        <translation>%1 파일은 Daybook 2.0의 파일이 아니며 변경되지 않았습니다. 1.0 버전의 파일은 먼저 2.0 버전으로 열고, 이후 버전의 백업은 복원하세요.</translation>
+        <source>The file has no unit for “%1”, which has had several units.</source>
+        <translation>“%1” 필드는 여러 단위를 사용한 적이 있는데 파일에 단위가 없습니다.</translation>
     </message>
+</context>
+<context>
+    <name>Version2File</name>
     <message>
         <source>The file %1 cannot be read. Check its name and its permissions.</source>
         <translation>%1 파일을 읽을 수 없습니다. 이름과 권한을 확인하세요.</translation>
@@ -5199,12 +5202,16 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1 파일을 데이터 폴더로 복사할 수 없습니다. 공간을 확보한 후 다시 시도하세요.</translation>
     </message>
     <message>
-        <source>The file %1 is in use. Quit Daybook 2.0 and try again.</source>
-        <translation>%1 파일이 사용 중입니다. Daybook 2.0을 종료한 후 다시 시도하세요.</translation>
+        <source>The file %1 has a format that no release of Daybook up to 2.0 has written, and was not modified. Open it with the version that wrote it, or move it away.</source>
+        <translation>%1 파일은 Daybook 2.0까지의 어떤 릴리스에서도 쓰지 않은 형식이며 변경되지 않았습니다. 파일을 만든 버전으로 열거나 다른 곳으로 옮기세요.</translation>
     </message>
     <message>
-        <source>The file %1 is damaged or is not a Daybook database, and was not modified. Recover it with Daybook 2.0, or convert a backup or snapshot instead.</source>
-        <translation>%1 파일은 손상되었거나 Daybook 데이터베이스가 아니며 변경되지 않았습니다. Daybook 2.0으로 복구하거나 백업 또는 스냅샷을 변환하세요.</translation>
+        <source>The file %1 is in use. Quit the earlier version of Daybook and try again.</source>
+        <translation>%1 파일이 사용 중입니다. 이전 버전의 Daybook을 종료한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The file %1 is damaged or is not a Daybook database, and was not modified. Recover it with the version that wrote it, or move it away and restore a backup or snapshot.</source>
+        <translation>%1 파일이 손상되었거나 Daybook 데이터베이스가 아니며 변경되지 않았습니다. 파일을 만든 버전으로 복구하거나, 다른 곳으로 옮긴 후 백업이나 스냅샷을 복원하세요.</translation>
     </message>
 </context>
 <context>
@@ -6061,93 +6068,6 @@ Last error: %2</source>
     <message>
         <source>On the server: %1</source>
         <translation>서버: %1</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::ConversionController</name>
-    <message>
-        <source>The entries without an account (%1) stay on this device.</source>
-        <translation>계정이 없는 기록(%1개)은 이 기기에 남습니다.</translation>
-    </message>
-    <message>
-        <source>The entries of %1 (%2) will belong to no account. If you still use a server, cancel and sign in first.</source>
-        <translation>%1의 기록(%2개)은 어느 계정에도 속하지 않게 됩니다. 서버를 계속 사용한다면 취소하고 먼저 로그인하세요.</translation>
-    </message>
-    <message>
-        <source>The entries of %1 (%2) are added to the account %3 at %4.</source>
-        <translation>%1의 기록(%2개)이 %4의 %3 계정에 추가됩니다.</translation>
-    </message>
-    <message>
-        <source>The files of Daybook 2.0 may still contain data of the removed account.</source>
-        <translation>Daybook 2.0의 파일에 제거한 계정의 데이터가 남아 있을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Erase Old Files…</source>
-        <translation>이전 파일 지우기…</translation>
-    </message>
-    <message>
-        <source>This device has data from Daybook 2.0 that is not converted yet.</source>
-        <translation>이 기기에 아직 변환하지 않은 Daybook 2.0 데이터가 있습니다.</translation>
-    </message>
-    <message>
-        <source>Convert…</source>
-        <translation>변환…</translation>
-    </message>
-    <message>
-        <source>The files of Daybook 2.0 are still on this device. You can erase them after you have checked your entries.</source>
-        <translation>Daybook 2.0의 파일이 아직 이 기기에 있습니다. 기록을 확인한 후 지울 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Trackers and settings are converted too. The old files are not changed.</source>
-        <translation>트래커와 설정도 변환됩니다. 이전 파일은 변경되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Convert the data from Daybook 2.0?</source>
-        <translation>Daybook 2.0의 데이터를 변환할까요?</translation>
-    </message>
-    <message>
-        <source>C&amp;onvert</source>
-        <translation>변환(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Convert Data</source>
-        <translation>데이터 변환</translation>
-    </message>
-    <message>
-        <source>Converting the data from Daybook 2.0…</source>
-        <translation>Daybook 2.0의 데이터를 변환하는 중…</translation>
-    </message>
-    <message>
-        <source>Convert again to add the remaining entries.</source>
-        <translation>나머지 기록을 추가하려면 다시 변환하세요.</translation>
-    </message>
-    <message>
-        <source>The data was converted. The other version of each conflicting entry is under Earlier Versions.</source>
-        <translation>데이터를 변환했습니다. 충돌한 기록의 다른 버전은 이전 버전에 있습니다.</translation>
-    </message>
-    <message>
-        <source>The data was converted.</source>
-        <translation>데이터를 변환했습니다.</translation>
-    </message>
-    <message>
-        <source>The files have data that is not converted, for example of another account. It will be lost permanently.</source>
-        <translation>파일에 다른 계정의 데이터 등 변환하지 않은 데이터가 있습니다. 이 데이터는 영구적으로 사라집니다.</translation>
-    </message>
-    <message>
-        <source>Erase the files of Daybook 2.0?</source>
-        <translation>Daybook 2.0의 파일을 지울까요?</translation>
-    </message>
-    <message>
-        <source>&amp;Erase</source>
-        <translation>지우기(&amp;E)</translation>
-    </message>
-    <message>
-        <source>The files of Daybook 2.0 were erased.</source>
-        <translation>Daybook 2.0의 파일을 지웠습니다.</translation>
-    </message>
-    <message>
-        <source>This deletes the old database and its snapshots for all accounts, including earlier versions of entries. Backups are kept.</source>
-        <translation>기록의 이전 버전을 포함하여 모든 계정의 이전 데이터베이스와 스냅샷을 삭제합니다. 백업은 유지됩니다.</translation>
     </message>
 </context>
 <context>

@@ -32,6 +32,7 @@ QNetworkRequest toNetworkRequest(const TransportRequest &request, const TrustedC
                                  const RequestHook &hook)
 {
     QNetworkRequest result(request.url);
+    result.setRawHeader("User-Agent", "DaybookSync"); // The server refuses old clients by Qt's default value.
     if (hook) { // Runs first, so that it cannot redirect the tokens or enable a cache.
         hook(result);
         result.setUrl(request.url);
@@ -107,9 +108,10 @@ HttpJob::HttpJob(QNetworkAccessManager &network, const TrustedCertificates &trus
 /// request on a new connection that presents a different certificate.
 void HttpJob::handleSslErrors(const TrustedCertificates &trusted, const QList<QSslError> &errors)
 {
-    const QByteArray key = m_reply->sslConfiguration().peerCertificate().publicKey().toDer();
+    const QSslCertificate certificate = m_reply->sslConfiguration().peerCertificate();
+    const QByteArray key = certificate.publicKey().toDer();
     const QString server = m_reply->url().authority();
-    const QByteArray trustedFingerprint = trusted.trustedFingerprint(server);
+    const QByteArray trustedFingerprint = trusted.trustedFingerprint(server, certificate);
     const QByteArray fingerprint = QCryptographicHash::hash(key, QCryptographicHash::Sha256);
     if (!key.isEmpty() && fingerprint == trustedFingerprint)
         m_reply->ignoreSslErrors(errors);

@@ -2,6 +2,7 @@
 
 #include <QSettings>
 #include <QSslCertificate>
+#include <QSslKey>
 
 namespace daybook {
 
@@ -23,6 +24,16 @@ TrustedCertificates TrustedCertificates::only(const QByteArray &fingerprint)
 QByteArray TrustedCertificates::trustedFingerprint(const QString &server) const
 {
     return m_onlyFingerprint.isEmpty() ? read(keyKind, server) : m_onlyFingerprint;
+}
+
+QByteArray TrustedCertificates::trustedFingerprint(const QString &server,
+                                                   const QSslCertificate &presented) const
+{
+    // Versions before 3.0 stored the hash of the whole certificate, without a prefix.
+    const auto sha256 = QCryptographicHash::Sha256;
+    if (!presented.isNull() && read({}, server) == presented.digest(sha256))
+        trust({server, QCryptographicHash::hash(presented.publicKey().toDer(), sha256)});
+    return trustedFingerprint(server);
 }
 
 QSslCertificate TrustedCertificates::authority(const QString &server) const

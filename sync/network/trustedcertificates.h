@@ -24,6 +24,8 @@ public:
     bool trustsSystemAuthorities() const { return m_onlyFingerprint.isEmpty(); }
     /// Returns the ServerCertificate::fingerprint that is pinned for \p server, or an empty array.
     QByteArray trustedFingerprint(const QString &server) const;
+    /// First pins the key of \p presented if an earlier version has pinned that certificate.
+    QByteArray trustedFingerprint(const QString &server, const QSslCertificate &presented) const;
     /// Returns the root certificate that is trusted for \p server, or a null certificate.
     QSslCertificate authority(const QString &server) const;
 

@@ -1,4 +1,4 @@
-#include "app/controllers/conversioncontroller.h"
+#include "app/desktop/recoveryflow.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
@@ -108,44 +108,35 @@ private Q_SLOTS:
         QCOMPARE(storedNotes(application), QStringList(4, u"old"_s));
     }
 
-    void offersToConvertAndThenToEraseOldFiles()
+    void opensFolderOfVersion2WithoutQuestion()
     {
         const QTemporaryDir folder;
         const ProfilePaths paths(folder.path());
         QVERIFY(QFile::copy(QFINDTESTDATA("../compatibility/data/laptop/daybook.sqlite"),
                             folder.filePath(u"daybook.sqlite"_s)));
+        QVERIFY(upgradeWithDialog(paths));
         Application application(paths);
         QVERIFY(application.start());
-        const WindowDriver driver(application);
-        const QString noAccount =
-            ConversionController::tr("The entries of %1 (%2) will belong to no account. If you still use a "
-                                     "server, cancel and sign in first.");
-        const QString dataLoss =
-            ConversionController::tr("The files have data that is not converted, for example of another "
-                                     "account. It will be lost permanently.");
-        for (const QString &warning : {noAccount.section(u"%2"_s, 1), dataLoss}) {
-            WAIT_VERIFY(showsButton(application, "acceptConversionButton"));
-            QCOMPARE(version2Files(paths).size(), 1);
-            WindowDriver::click(application.window(), "acceptConversionButton");
-            WAIT_VERIFY(driver.dialog<QMessageBox>());
-            QVERIFY(driver.dialog<QMessageBox>()->text().contains(warning));
-            driver.clickMessageBoxButton(QMessageBox::AcceptRole);
-        }
-        WAIT_VERIFY(version2Files(paths).isEmpty());
+        QCOMPARE(application.database().internals().account().username, u"ana"_s);
         const QStringList notes = storedNotes(application);
-        QVERIFY(notes.contains(u"local") && notes.contains(u"added") && !notes.contains(u"bob-synced"));
+        QVERIFY(notes.contains(u"added") && !notes.contains(u"local") && !notes.contains(u"bob-synced"));
     }
 
-    void restoreConvertsBackupOfVersion2()
+    void restoresBackupOfVersion2()
     {
         const QTemporaryDir folder;
         Application application((ProfilePaths(folder.path())));
         QVERIFY(application.start());
         const WindowDriver driver(application);
         driver.trigger("restoreAction");
-        driver.dialog<RestoreDialog>()->selectFile(QFINDTESTDATA("../compatibility/data/backup.daybook"));
-        WAIT_VERIFY(driver.dialog<QMessageBox>());
-        driver.clickMessageBoxButton(QMessageBox::AcceptRole);
+        auto *dialog = driver.dialog<RestoreDialog>();
+        dialog->selectFile(QFINDTESTDATA("../compatibility/data/backup.daybook"));
+        auto *consent = dialog->findChild<QCheckBox *>(u"otherAccountCheckBox"_s);
+        WAIT_VERIFY(consent->isVisible());
+        consent->click();
+        auto *restoreButton = dialog->findChild<QPushButton *>(u"restoreButton"_s);
+        WAIT_VERIFY(restoreButton->isEnabled());
+        restoreButton->click();
         WAIT_VERIFY(storedNotes(application).contains(u"added"));
     }
 

@@ -87,8 +87,8 @@ private Q_SLOTS:
     void resolvesTrackerNames();
     void roundTripKeepsEverything_data();
     void roundTripKeepsEverything();
-    void refusesOutdatedExport_data();
-    void refusesOutdatedExport();
+    void readsExportOfVersion2_data();
+    void readsExportOfVersion2();
     void keepsIdsOfRows_data();
     void keepsIdsOfRows();
     void copiedEntriesCanBePasted();
@@ -548,22 +548,35 @@ void TestImporter::roundTripKeepsEverything()
     QCOMPARE(runImport(paths("other"), file).importedCount(), 0);
 }
 
-void TestImporter::refusesOutdatedExport_data()
+void TestImporter::readsExportOfVersion2_data()
 {
     QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QString>("time");
     const QByteArray id = "019b7c3e-5a10-7c55-8d3a-0123456789ab";
-    const auto row = [](const char *name, const QByteArray &text) { QTest::newRow(name) << text; };
-    row("CSV", "recordedAt,value,category,note,clientEntryId\r\n2026-04-03T10:00:00Z,1,a,," + id + "\r\n");
-    row("JSON", "{\"entries\":[\n{\"clientEntryId\":\"" + id +
-                    "\",\"value\":1,\"recordedAt\":\"2026-04-03T10:00:00Z\"}]}");
-    row("JSON without entries", "{\"entries\":[\n],\"trackers\":{}}");
+    const auto row = [](const char *name, const QByteArray &text, const QString &time) {
+        QTest::newRow(name) << text << time;
+    };
+    row("CSV", "recordedAt,value,category,note,clientEntryId\r\n2026-04-03T10:00:00Z,1.5,a,," + id + "\r\n",
+        u"2026-04-03T10:00:00Z"_s);
+    row("CSV from a German spreadsheet",
+        "recordedAt;value;category;note;clientEntryId\r\n2026-04-03T10:00:00+02:00;1,5;a;;" + id + "\r\n",
+        u"2026-04-03T10:00:00+02:00"_s);
+    row("JSON without a time of day",
+        "{\"entries\":[\n{\"clientEntryId\":\"" + id +
+            "\",\"value\":1.5,\"recordedAt\":\"2026-04-03T23:59:59.998Z\"}]}",
+        u"2026-04-03"_s);
+    row("JSON without entries", "{\"entries\":[\n],\"trackers\":{}}", {});
 }
 
-void TestImporter::refusesOutdatedExport()
+void TestImporter::readsExportOfVersion2()
 {
     QFETCH(QByteArray, text);
-    QVERIFY(runImport(paths(), write(text)).error.value_or(Error()).detail.contains(u"2.0"));
-    QVERIFY(storedFields(paths()).isEmpty());
+    QFETCH(QString, time);
+    QVERIFY(!runImport(paths(), write(text)).error);
+    QStringList entries;
+    for (const auto stored = storedFields(paths()); const EntryFields &entry : stored)
+        entries += entry.recordedAt.toString() + u' ' + entry.values.value(u"value"_s).toString();
+    QCOMPARE(entries, time.isEmpty() ? QStringList() : QStringList{time + " 1.5"_L1});
 }
 
 /// The ids are those that Daybook 2.0 has stored, without the scope of the tracker.

@@ -1,4 +1,6 @@
-#include "app/profile/conversion.h"
+#include "app/profile/accountregistry.h"
+#include "app/profile/oldfiles.h"
+#include "models/calendar/accountsettings.h"
 #include "models/conversion/version2tracker.h"
 #include "models/store/dueitems.h"
 #include "tests/integration/systemfixture.h"
@@ -200,6 +202,9 @@ void compareTrackersAndFigures(const Installation &device, const QString &name)
     QVERIFY(found.isEmpty());
 }
 
+/// Converts the data of Daybook 2.0 for a user who has followed the notes of 3.0: the server has a new
+/// database, and the laptop has signed in to it. `earlier/check` tests the upgrade with the old server
+/// database.
 class TestVersion2 : public QObject
 {
     Q_OBJECT
@@ -237,7 +242,7 @@ private Q_SLOTS:
         compareEntries(laptop(), name);
         compareTrackersAndFigures(laptop(), name);
         QCOMPARE(fileContents(oldDatabase(laptop())), fileContents(dataPath(name + "/daybook.sqlite"_L1)));
-        QCOMPARE(version2Files(ProfilePaths(laptop().dataFolder())).size(), 1);
+        QCOMPARE(oldFiles(ProfilePaths(laptop().dataFolder())).size(), 1);
     }
 
     void storesNumbersAsTheyWereGiven()
@@ -307,14 +312,18 @@ private Q_SLOTS:
         };
         convertAgain();
         sync(laptop());
-        QCOMPARE(stateOf(laptop(), u"conflict"_s), u"2/3"_s);
-        QCOMPARE(stateOf(laptop(), u"deleted-here"_s), u"-/3"_s);
-        QCOMPARE(stateOf(laptop(), u"deleted-there"_s), u"2/-"_s);
-        QCOMPARE(run(laptop(), u"resolve --all --keep theirs"_s)[u"resolved"].toInt(), 3);
+        QCOMPARE(stateOf(laptop(), u"conflict"_s), u"2"_s);
+        const auto revisions =
+            unwrap(openStore(laptop())->revisions(entryWithNote(laptop(), u"conflict"_s).id));
+        QCOMPARE(EntryFields::from(revisions.value(0).fields).values.value(u"value"_s).toString(), u"3"_s);
         run(laptop(), u"edit %1 1"_s.arg(entryWithNote(laptop(), u"edited"_s).id.toString()));
         run(laptop(), u"tracker delete Steps --yes"_s);
+        run(laptop(), u"delete %1"_s.arg(entryWithNote(laptop(), u"added"_s).id.toString()));
         run(laptop(), u"sync"_s);
         convertAgain();
+        run(laptop(), u"sync"_s);
+        QCOMPARE(stateOf(laptop(), u"edited"_s), u"1"_s);
+        QCOMPARE(stateOf(laptop(), u"added"_s), u"-"_s);
     }
 
     void unequalDevicesLoseNoChange_data()
@@ -352,9 +361,12 @@ private Q_SLOTS:
             {u"deleted-here"_s, u"3"_s},   {u"deleted-there"_s, u"2"_s}, {u"deleted-there"_s, u"-"_s}};
         for (const auto &[note, value] : changes) {
             const QStringList states{stateOf(laptop(), note), stateOf(desktop, note)};
-            const bool isAsked = !states.filter(u"/"_s).filter(value).isEmpty() ||
-                                 (states.first() == value &&
-                                  entryWithNote(laptop(), note).sync.state == SyncState::NeedsAttention);
+            const auto asksAboutDeletion = [&note = note](const Installation &device) {
+                return entryWithNote(device, note).sync.state == SyncState::NeedsAttention;
+            };
+            const bool isAsked =
+                !states.filter(u"/"_s).filter(value).isEmpty() ||
+                (states.contains(value) && (asksAboutDeletion(laptop()) || asksAboutDeletion(desktop)));
             QVERIFY2(states.count(value) == 2 || isAsked, qPrintable(note + u' ' + states.join(u' ')));
         }
         for (const Installation *device : {&laptop(), &desktop}) {
@@ -377,36 +389,67 @@ private Q_SLOTS:
         QVERIFY(unwrap(openStore(laptop())->trackers()).findByTitle(u"Pills"_s));
     }
 
-    void laterConversionKeepsNewerChanges()
+    void movesEntriesOnlyOnRequest()
+    {
+        QCOMPARE(run(laptop(), u"list"_s)[u"entries"].toArray().size(), 0);
+        const ProfileSummary summary = unwrap(profileSummary(ProfilePaths(laptop().dataFolder())));
+        QVERIFY(summary.hasReplacedEntries); // The window then asks.
+    }
+
+    void finishedConversionOfVersion3AddsNothing()
+    {
+        install(laptop(), u"desktop"_s);
+        const QString state = laptop().dataFolder() + "/conversion.ini"_L1;
+        QVERIFY(overwriteFile(state, fileContents(dataPath(u"desktop/conversion.ini"_s))));
+        QCOMPARE(run(laptop(), u"convert"_s)[u"written"].toInt(), 0);
+        const AccountManager accounts(ProfilePaths(laptop().dataFolder()).database());
+        QCOMPARE(unwrap(accounts.serverAccounts()).size(), 1);
+        QCOMPARE(unwrap(accounts.transferableCount()), 0);
+    }
+
+    void laterComputerKeepsNewerChanges()
     {
         run(laptop(), u"convert"_s);
+        // Version 3.0 has marked its conversion with the epoch, the account and the position of the old feed.
+        QVERIFY(openStore(laptop())->RecordStore::create(
+            settingCollection().name,
+            QVariantMap{{u"name"_s, u"converted"_s},
+                        {u"value"_s, u"a3893f52f2cb47cf2bc65b01eb15add0-1.fae632e0 144"_s}}));
         run(laptop(), u"tracker rename Weight Mass"_s);
         run(laptop(), u"edit %1 7"_s.arg(entryWithNote(laptop(), u"stale"_s).id.toString()));
+        run(laptop(), u"delete %1"_s.arg(entryWithNote(laptop(), u"run"_s).id.toString()));
         sync(laptop());
         Installation twin(m_system->path(u"twin"_s));
-        install(twin, u"laptop"_s);
         QVERIFY(m_system->signInOn(twin));
+        install(twin, u"laptop"_s);
         run(twin, u"convert"_s); // Downloads the account first.
         sync(twin);
         QCOMPARE(stateOf(twin, u"stale"_s), u"7"_s);
+        QCOMPARE(stateOf(twin, u"run"_s), u"-"_s);
         const auto renamed = unwrap(openStore(twin)->trackers()).findByTitle(u"Mass"_s);
         QVERIFY(renamed && renamed->stored.record->sync.state == SyncState::Synced);
     }
 
-    void interruptedConversionKeepsItsDestination()
+    void interruptedConversionIsRepeated()
     {
-        laptop().setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:110"_s);
-        QVERIFY(laptop().runCli({u"convert"_s}).exitCode > 0);
+        // The first point is in the upgrade of the folder, and the second in the move to the new account.
+        for (const QString &point : {u"record-inserted:110"_s, u"record-inserted:200"_s}) {
+            laptop().setEnvironment(u"DAYBOOK_CRASH_AT"_s, point);
+            QVERIFY(laptop().runCli({u"convert"_s}).exitCode > 0);
+        }
         laptop().unsetEnvironment(u"DAYBOOK_CRASH_AT"_s);
-        QVERIFY(!entriesInOldForm(laptop()).isEmpty());
-        switchToNewAccount(u"carl"_s);
-        run(laptop(), u"convert --from-other-account"_s);
-        QVERIFY(entriesInOldForm(laptop()).isEmpty());
-
-        run(laptop(), u"sign-out"_s);
-        QVERIFY(m_system->signInOn(laptop()));
         run(laptop(), u"convert"_s);
         sync(laptop());
+        run(laptop(), u"tracker edit Weight --field Weight:kg"_s);
+        compareEntries(laptop(), u"laptop"_s);
+    }
+
+    void copiesEntriesToOtherUsernameOnlyWithConsent()
+    {
+        switchToNewAccount(u"carl"_s);
+        run(laptop(), u"convert"_s, 4);
+        QVERIFY(entriesInOldForm(laptop()).isEmpty());
+        run(laptop(), u"convert --from-other-account"_s);
         run(laptop(), u"tracker edit Weight --field Weight:kg"_s);
         compareEntries(laptop(), u"laptop"_s);
     }
@@ -436,23 +479,16 @@ private Q_SLOTS:
         QCOMPARE(stateOf(laptop(), u"local"_s), u"2 cups"_s);
     }
 
-    void keepsBothSidesOfConflictWithoutAccount()
+    void convertsWithoutAccount()
     {
         run(laptop(), u"sign-out"_s);
         run(laptop(), u"convert --from-other-account"_s);
         run(laptop(), u"verify"_s);
         QVERIFY(m_system->signInOn(laptop()));
-        run(laptop(), u"adopt"_s);
+        run(laptop(), u"adopt --yes"_s);
         run(laptop(), u"sync"_s);
         QCOMPARE(stateOf(laptop(), u"conflict"_s), u"2"_s);
-        QCOMPARE(stateOf(laptop(), u"deleted-here"_s), u"3"_s);
-        const auto revisions =
-            unwrap(openStore(laptop())->revisions(entryWithNote(laptop(), u"conflict"_s).id));
-        QCOMPARE(EntryFields::from(revisions.value(0).fields).values.value(u"value"_s).toString(), u"3"_s);
-        QCOMPARE(
-            run(laptop(), uR"(import "%1" --tracker Scale)"_s.arg(QFINDTESTDATA("scale.csv")))[u"deleted"]
-                .toInt(),
-            1);
+        QCOMPARE(stateOf(laptop(), u"added"_s), u"2"_s);
     }
 
     void readsWalWithoutModifyingIt()
@@ -498,8 +534,8 @@ private Q_SLOTS:
             {good.chopped(4096), "damaged"},
             {patched(4096 * 11, QByteArray(4096, 'x')), "damaged"},
             {fileContents(dataPath(u"server.sqlite"_s)), "not a Daybook database"},
-            {patched(63, "\x0b"), "not from Daybook 2.0"},
-            {patched(63, "\x7f"), "not from Daybook 2.0"}};
+            {patched(63, "\x0a"), "no release of Daybook"},
+            {patched(63, "\x7f"), "no release of Daybook"}};
         for (const auto &[content, message] : files) {
             QVERIFY(overwriteFile(oldDatabase(laptop()), content));
             const ProcessResult result = laptop().runCli({u"convert"_s});
@@ -523,21 +559,18 @@ private Q_SLOTS:
                  result.description().constData());
     }
 
-    void erasesOldFilesOnlyOnRequest()
+    void removalErasesOnlyItsAccountFromOldFiles()
     {
         const QString snapshots = snapshotFolder(oldDatabase(laptop()));
         QVERIFY(
             QDir().mkdir(snapshots) &&
             QFile::copy(oldDatabase(laptop()), snapshots + "/000001-2026-03-20T110000Z-daily.daybook"_L1));
         run(laptop(), u"convert"_s);
-        QVERIFY(laptop()
-                    .runCli({u"sign-out"_s, u"--remove-data"_s, u"--force"_s})
-                    .errorOutput.contains("convert --erase"));
-        QCOMPARE(erasureOffer(ProfilePaths(laptop().dataFolder())), ErasureOffer::Now);
-        run(laptop(), u"convert --erase"_s, 2); // The account of bob is not converted.
-        QCOMPARE(filesContaining(laptop().dataFolder(), "both-edited").size(), 2);
-        run(laptop(), u"convert --erase --force"_s);
+        run(laptop(), u"sign-out --remove-data --force"_s);
         QCOMPARE(filesContaining(laptop().dataFolder(), "both-edited"), QStringList());
+        QVERIFY(fileContents(oldDatabase(laptop())).contains("bob-unsent"));
+        run(laptop(), u"convert --erase"_s);
+        QCOMPARE(oldFiles(ProfilePaths(laptop().dataFolder())), QStringList());
         compareEntries(laptop(), u"local"_s);
     }
 
@@ -553,10 +586,9 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path));
     }
 
-    void laterChangeInOldDatabaseBlocksErasure()
+    void addsLaterChangesOfOldProgram()
     {
         install(laptop(), u"desktop"_s);
-        QVERIFY(laptop().runCli({u"list"_s}).errorOutput.contains("daybook-cli convert"));
         run(laptop(), u"convert"_s);
         QCOMPARE(laptop().runCli({u"list"_s, u"--all"_s}).errorOutput, QByteArray());
         QCOMPARE(
@@ -566,10 +598,10 @@ private Q_SLOTS:
                 u"recorded_at, note) "
                 "SELECT account_id, randomblob(16), 0, 1, '', 5000, 0, 'late' FROM accounts WHERE signed_in"_s),
             1);
-        run(laptop(), u"convert --erase"_s, 2);
-        run(laptop(), u"convert"_s);
+        const qsizetype count = entriesInOldForm(laptop()).size();
         run(laptop(), u"convert --erase"_s);
         QCOMPARE(stateOf(laptop(), u"late"_s), u"5"_s);
+        QCOMPARE(entriesInOldForm(laptop()).size(), count + 1);
     }
 
 private:

@@ -49,9 +49,7 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
       m_failureBanner(new Banner),
       m_failureLabel(createWrappingLabel()),
       m_offBanner(new Banner),
-      m_offLabel(createWrappingLabel()),
-      m_conversionBanner(new Banner),
-      m_conversionLabel(createWrappingLabel())
+      m_offLabel(createWrappingLabel())
 {
     QLayout *row = setupBackupBanner(*m_failureBanner, m_failureLabel);
     connect(addBackupButton(row, u"retryBackupButton"_s, tr("Try Again")), &QPushButton::clicked, this,
@@ -64,22 +62,9 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
             settingsAction, &QAction::trigger);
     connect(addBackupButton(row, u"declineBackupButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
             &BackupBanners::backupDeclined);
-    row = setupBackupBanner(*m_conversionBanner, m_conversionLabel);
-    m_conversionButton = addBackupButton(row, u"acceptConversionButton"_s, {});
-    connect(m_conversionButton, &QPushButton::clicked, this, &BackupBanners::conversionOfferAccepted);
-    connect(addBackupButton(row, u"declineConversionButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
-            &BackupBanners::conversionOfferDeclined);
 
-    for (Banner *banner : {m_conversionBanner, m_failureBanner, m_offBanner})
+    for (Banner *banner : {m_failureBanner, m_offBanner})
         area->layout()->addWidget(banner);
-}
-
-void BackupBanners::setConversionOffer(const QString &text, const QString &acceptText)
-{
-    m_conversionLabel->setText(text);
-    m_conversionButton->setText(acceptText);
-    m_conversionButton->setVisible(!acceptText.isEmpty());
-    setBackupBannerVisible(*m_conversionBanner, *m_conversionLabel, !text.isEmpty());
 }
 
 void BackupBanners::setBackupStatus(const AutomaticBackupStatus &status)

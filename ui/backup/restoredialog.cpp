@@ -129,6 +129,7 @@ void RestoreDialog::setupUi()
     m_differenceView->setUniformRowHeights(true);
     m_differenceView->header()->setSectionResizeMode(QHeaderView::Stretch);
     m_selectAll->setObjectName(u"selectAllCheckBox"_s);
+    m_allowOtherAccount->setObjectName(u"otherAccountCheckBox"_s);
     m_allowOtherAccount->hide();
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Restore progress"));

@@ -65,6 +65,8 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
     default: break;
     }
     const QString summary = DatabaseErrorDialog::tr("The database cannot be opened.");
+    if (error.code == "FILE_ERROR"_L1)
+        return {summary, error.detail};
     if (error.code == storecode::otherComputer)
         return {summary, error.detail + u'.'};
     return {summary, DatabaseErrorDialog::tr(

@@ -98,7 +98,6 @@ void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
 
 void AccountController::connectSignOut()
 {
-    connect(&m_removal, &DataRemovalController::removalEnded, this, &AccountController::removalEnded);
     connect(&m_removal, &DataRemovalController::removalEnded, this,
             &AccountController::updateLocalEntryCount);
     connect(&m_database.internals().accounts(), &AccountManager::sessionEnded, this,

@@ -76,7 +76,6 @@ Q_SIGNALS:
     /// Emitted when the user agrees to a move. Call moveLocalEntries() after the download of the account.
     void moveConfirmed(const QList<daybook::AccountId> &sources);
     void localEntryCountUpdated();
-    void removalEnded(); ///< See DataRemovalController::removalEnded().
     /// Emitted if signing out, the export before it, or moving local entries fails.
     void signOutFailed(const daybook::Error &error);
     void failed(const daybook::Error &error); ///< Emitted for other errors.

@@ -46,7 +46,8 @@ void JsonArraySplitter::openBracket(char c)
 {
     if (m_depth > 0) {
         ++m_depth;
-    } else if (c == '{' && m_outerBrackets.endsWith('[')) {
+    } else if (c == '{' &&
+               (m_outerBrackets.endsWith('[') || (m_outerBrackets == "{{" && m_memberName == "trackers"))) {
         m_depth = 1;
         m_element = {m_line, "{", m_memberName};
     } else {

@@ -14,7 +14,8 @@ struct JsonElement
 };
 
 /// Splits a JSON stream into the objects of its outermost arrays, so that a large file can be parsed one
-/// object at a time. Does not validate the objects.
+/// object at a time. Does not validate the objects. The object `trackers` of an old export counts as an
+/// array.
 class JsonArraySplitter
 {
 public:

@@ -80,6 +80,7 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
                                              RecordTable &sourceRecords, const Record &record)
 {
     TRY_ASSIGN(const auto duplicate, m_context->records.find(record.id));
+    TRY(keepServerSide(transaction, source, record));
     // Operations of a replaced account can never be sent.
     TRY(OperationQueue(*m_context->connection, m_context->schema, source).removeAll(transaction, record.id));
     TRY(sourceRecords.clearServerState(transaction, record.id));
@@ -121,6 +122,16 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     }
     TRY(m_context->queue.append(transaction, operation));
     return m_context->records.setStatus(transaction, id, deriveSyncStatus(std::span(&operation, 1), false));
+}
+
+/// Saves the server's side of a conflict of \p record as a revision, because the new server lacks it.
+Result<void> AccountTransfer::keepServerSide(Transaction &transaction, AccountId source, const Record &record)
+{
+    if (record.sync.state != SyncState::Conflict || !existsOnServer(record.server))
+        return {};
+    return RevisionLog(*m_context->connection, m_context->schema, source)
+        .append(transaction, {record.collection, record.id, record.server->fields}, RevisionReason::Merged,
+                m_context->clock.now());
 }
 
 /// Moves the data of deleted records after the last batch. This shares the transaction of the batch, because
@@ -170,8 +181,10 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
     RecordTable sourceRecords(connection, m_context->schema, source);
     for (const RecordId &id : ids) {
         TRY_ASSIGN(const auto deleted, sourceRecords.find(id));
-        if (deleted)
+        if (deleted) {
+            TRY(keepServerSide(transaction, source, *deleted));
             TRY(sourceRecords.remove(transaction, *deleted));
+        }
         TRY_ASSIGN(const auto record, m_context->records.find(id));
         if (!record)
             TRY(m_context->records.updateTombstone(transaction, id, Tombstone::missingVersion));

@@ -40,6 +40,7 @@ private:
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
     Result<void> transferRecord(Transaction &transaction, AccountId source, RecordTable &sourceRecords,
                                 const Record &record);
+    Result<void> keepServerSide(Transaction &transaction, AccountId source, const Record &record);
     Result<void> finishIfComplete(Transaction &transaction, AccountId source, bool hasMovedRecords);
     Result<void> transferDeletions(Transaction &transaction, AccountId source);
 

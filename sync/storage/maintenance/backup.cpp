@@ -28,9 +28,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The `meta` key that marks a file from writeBackup(). Its value is the id of the account.
-constexpr QLatin1StringView backupAccountKey("backup_account");
-
 Error backupError(QLatin1StringView code, const QString &detail)
 {
     return {ErrorKind::InvalidArgument, detail, code};

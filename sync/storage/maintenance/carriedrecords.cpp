@@ -1,10 +1,16 @@
 #include "sync/storage/maintenance/carriedrecords.h"
 
+#include "sync/internal/protocol/problem.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/fieldsjson.h"
 #include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/queue/payload.h"
 #include "sync/storage/sql/connection.h"
+#include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/accountrepository.h"
+#include "sync/storage/tables/localownership.h"
+#include "sync/storage/tables/opendatabase.h"
 
 #include <algorithm>
 #include <limits>
@@ -15,40 +21,36 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Writes the records of one transaction of carryRecords().
-class RecordCarrier
+/// The `repaired_serial` of a carried account. It starts a repair that compares only the assumed records.
+constexpr qint64 carriedRepairSerial = -1;
+
+/// Writes one CarriedAccount in one transaction.
+class AccountCarrier
 {
 public:
-    RecordCarrier(StoreContext &context, Transaction &transaction, CarryReport &report)
+    AccountCarrier(StoreContext &context, Transaction &transaction, const CarriedAccount &carried)
         : m_context(context),
+          m_connection(*context.connection),
           m_transaction(transaction),
-          m_report(report),
+          m_carried(carried),
           m_writer(context)
     {
     }
 
-    Result<void> carry(const CarriedRecord &record)
+    Result<void> carry(const Progress &progress)
     {
-        TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
-        TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(record.id));
-        TRY_ASSIGN(const bool isReplaced, isEarlierState(record));
-        const auto current = stored && !stored->deleted ? std::optional(stored->fields) : std::nullopt;
-        const bool isUsed = stored || tombstone;
-        if (isReplaced || (isUsed && (current == record.local || record.relation == Relation::Original))) {
-            ++m_report.known;
-            return {};
+        const AccountId id = m_context.account.id;
+        TRY_ASSIGN(m_isNew, isAccountNew());
+        TRY(writeRevisions());
+        for (qint64 count = 0; const CarriedRecord &record : m_carried.records) {
+            if (count++ % recordsPerTransaction == 0)
+                TRY(progress.report({count, double(count) / double(m_carried.records.size())}));
+            TRY(m_isNew ? insertWithSerial(record) : merge(record));
         }
-        if (!stored && m_context.account.isLocalOnly())
-            return addLocally(record);
-        if (!stored)
-            return add(record, tombstone.has_value());
-        if (current && current == record.server && record.relation != Relation::Conflict) {
-            ++m_report.written;
-            return change(record.id, record.local);
-        }
-        if (record.relation == Relation::Conflict && record.server != current)
-            TRY(saveRevision(record, record.server));
-        return raiseConflict(record);
+        TRY(addLocalPeriods(m_connection, m_transaction, m_context.account, m_carried.localPeriods));
+        if (m_carried.isBackup)
+            TRY(execute(m_connection, u"INSERT INTO meta VALUES (?, ?)"_s, backupAccountKey, id));
+        return m_isNew && !m_context.account.isLocalOnly() ? writeSyncState() : Result<void>();
     }
 
 private:
@@ -59,10 +61,140 @@ private:
         return *m_context.schema.find(record.collection);
     }
 
+    Result<bool> isAccountNew() const
+    {
+        TRY_ASSIGN(
+            const auto trace,
+            selectFirst(m_connection,
+                        u"SELECT 1 FROM (SELECT account_id FROM accounts WHERE change_cursor <> '' "
+                        "UNION ALL SELECT account_id FROM %1 UNION ALL SELECT account_id FROM record_history "
+                        "UNION ALL SELECT account_id FROM record_tombstones) WHERE account_id = ?"_s.arg(
+                            allRecordsSql(m_context.schema, u"account_id"_s)),
+                        readNumber, m_context.account.id));
+        return !trace;
+    }
+
+    /// Skips the records that already have revisions, because the carried revisions would look newer.
+    Result<void> writeRevisions()
+    {
+        TRY_ASSIGN(const auto ids,
+                   selectAll(
+                       m_connection, u"SELECT DISTINCT local_id FROM record_history WHERE account_id = ?"_s,
+                       [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); },
+                       m_context.account.id));
+        m_revisedIds = QSet<RecordId>(ids.begin(), ids.end());
+        for (const auto &[collection, id, revision] : m_carried.revisions) {
+            if (!m_revisedIds.contains(id))
+                TRY(m_context.revisions.insert(m_transaction, collection, id, revision));
+        }
+        return {};
+    }
+
+    Result<void> writeSyncState()
+    {
+        const AccountId id = m_context.account.id;
+        const CarriedPosition &position = m_carried.position;
+        TRY(execute(m_connection,
+                    u"UPDATE accounts SET change_cursor = ?, repair_serial = ?, repaired_serial = ?, "
+                    "response_serial = ?, reuploaded_count = ? WHERE account_id = ?"_s,
+                    position.cursor, position.repairSerial, carriedRepairSerial,
+                    std::max(position.responseSerial, position.repairSerial), position.reuploadedCount, id));
+        TRY(execute(m_connection, u"DELETE FROM server_checkpoints WHERE account_id = ?"_s, id));
+        TRY(execute(m_connection,
+                    u"INSERT INTO server_checkpoints SELECT ?, json_extract(value, '$[0]'), "
+                    "json_extract(value, '$[1]'), json_extract(value, '$[2]'), json_extract(value, '$[3]'), "
+                    "json_extract(value, '$[4]') FROM json_each(nullif(?, ''))"_s,
+                    id, position.checkpoints));
+        AccountRepository accounts(m_connection);
+        TRY_ASSIGN(const Account current, accounts.current());
+        if (m_carried.account.signedIn && current.isLocalOnly())
+            return execute(m_connection, u"UPDATE accounts SET signed_in = 1 WHERE account_id = ?"_s, id);
+        // An interrupted sign-out may have left the tokens behind.
+        return current.id == id ? Result<void>() : accounts.signOut(m_transaction, id);
+    }
+
+    /// The tables take the serial of a new row from its account.
+    Result<void> insertWithSerial(const CarriedRecord &record)
+    {
+        if (!m_context.account.isLocalOnly() && std::exchange(m_serial, record.serial) != record.serial)
+            TRY(execute(m_connection, u"UPDATE accounts SET response_serial = ? WHERE account_id = ?"_s,
+                        record.serial, m_context.account.id));
+        return insert(record);
+    }
+
+    /// Adds \p record, whose id is unused, and queues its unsent change.
+    Result<void> insert(const CarriedRecord &record)
+    {
+        if (!record.local && !record.server)
+            return m_context.records.updateTombstone(m_transaction, record.id, record.version);
+        const bool isOnServer = record.server || record.version > 0;
+        if (m_context.account.isLocalOnly() || !isOnServer)
+            return add(record);
+
+        const Fields &fields = record.local ? *record.local : *record.server;
+        const ServerState server{record.version, record.server.value_or(Fields()), !record.server};
+        Record stored{collectionOf(record), record.id, fields,
+                      !record.local,        server,    deriveSyncStatus({}, false)};
+        TRY(m_context.records.insert(m_transaction, stored, record.isCreatedHere));
+        failpoint(Failpoint::RecordInserted);
+        if (record.local == record.server)
+            return {};
+        if (record.relation == Relation::Conflict)
+            return enqueueConflict(stored, OperationState::Conflict);
+        TRY(m_context.queue.append(m_transaction,
+                                   makeOperation(stored, m_context.random, m_context.clock.now())));
+        return m_context.updateSyncStatus(m_transaction, record.id, RevisionReason::Edited);
+    }
+
+    /// Queues a create. The server may have executed that of the other database.
+    Result<void> add(const CarriedRecord &record)
+    {
+        const bool isOriginal = record.relation == Relation::Original;
+        TRY(m_writer.add(m_transaction, collectionOf(record), record.id, *record.local,
+                         isOriginal ? RecordOrigin::Derived : RecordOrigin::Copied));
+        return record.isCreatedHere ? m_context.records.markCreatedHere(m_transaction, record.id)
+                                    : Result<void>();
+    }
+
+    /// Applies \p record to an account that is in use.
+    Result<void> merge(const CarriedRecord &record)
+    {
+        const bool isOriginal = record.relation == Relation::Original;
+        const bool isLocalOnly = m_context.account.isLocalOnly();
+        const bool isSynced = record.local == record.server && !isLocalOnly;
+        if (isSynced && record.local && !isOriginal)
+            return {}; // The change feed delivers this state or a later one.
+        TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
+        TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(record.id));
+        if (!stored && !tombstone && !m_revisedIds.contains(record.id))
+            return isOriginal && record.local ? add(record) : insert(record);
+
+        const auto current = stored && !stored->deleted ? std::optional(stored->fields) : std::nullopt;
+        TRY_ASSIGN(const bool isReplaced, isEarlierState(record));
+        if (isSynced || isReplaced || isOriginal || current == record.local)
+            return {};
+        if (!stored)
+            return saveRevision(record);
+        if (current && record.relation != Relation::Conflict && isAncestor(*current, record)) {
+            TRY_ASSIGN(const auto pending, m_writer.pendingOperations(record.id));
+            return m_writer.write(m_transaction, *stored, {record.local, *current, serverVersion(*stored)},
+                                  pending);
+        }
+        if (isLocalOnly || stored->sync.state == SyncState::Conflict) // A conflict has only one local side.
+            return saveRevision(record);
+        const RevisionReason reason = record.local ? RevisionReason::Edited : RevisionReason::Deleted;
+        TRY(m_context.updateLocalState(m_transaction, *stored, record.local, reason));
+        return enqueueConflict({stored->collection, record.id, record.local.value_or(stored->fields),
+                                !record.local, stored->server},
+                               OperationState::Pending);
+    }
+
     /// Returns true if the account has had the local state of \p record, so that writing it would revert a
     /// change.
     Result<bool> isEarlierState(const CarriedRecord &record) const
     {
+        if (!m_revisedIds.contains(record.id))
+            return false;
         TRY_ASSIGN(const auto revisions,
                    m_context.revisions.revisionsOf(record.id, std::numeric_limits<int>::max()));
         return std::ranges::any_of(revisions, [&record](const Revision &revision) {
@@ -71,125 +203,101 @@ private:
         });
     }
 
-    /// If another device uploads the record, the user is asked as after a server rollback.
-    Result<void> addTombstone(const RecordId &id)
+    /// Returns true if the local state of \p record has replaced \p fields in the other database.
+    bool isAncestor(const Fields &fields, const CarriedRecord &record) const
     {
-        ++m_report.written;
-        return m_context.records.updateTombstone(m_transaction, id, Tombstone::missingVersion);
+        return record.server == fields ||
+               std::ranges::any_of(m_carried.revisions, [&](const CarriedRevision &carried) {
+                   return carried.id == record.id && carried.revision.fields == fields;
+               });
     }
 
-    Result<void> addLocally(const CarriedRecord &record)
+    /// Queues the local state of \p record in an operation that the server rejects, and that is never merged.
+    Result<void> enqueueConflict(const Record &record, OperationState state)
     {
-        // Without a server, the record itself must keep the values that conflict with a deletion.
-        const bool isConflict = record.relation == Relation::Conflict;
-        const auto &fields = isConflict && !record.local ? record.server : record.local;
-        if (!fields)
-            return addTombstone(record.id);
-        ++(isConflict ? m_report.conflicting : m_report.written);
-        TRY(m_writer.add(m_transaction, collectionOf(record), record.id, *fields, RecordOrigin::Copied));
-        return record.server == fields ? Result<void>() : saveRevision(record, record.server);
-    }
-
-    /// Uploads the server state first. If another device has uploaded the same state, the change then applies
-    /// to it.
-    Result<void> add(const CarriedRecord &record, bool hasTombstone)
-    {
-        const auto &first = record.server ? record.server : record.local;
-        if (!first)
-            return addTombstone(record.id);
-        TRY(m_writer.add(m_transaction, collectionOf(record), record.id, *first,
-                         record.relation == Relation::Original ? RecordOrigin::Derived
-                                                               : RecordOrigin::Copied));
-        const bool isConflict = record.relation == Relation::Conflict && record.local != record.server;
-        if (hasTombstone || (isConflict && !record.server))
-            TRY(change(record.id, std::nullopt));
-        if (hasTombstone || isConflict)
-            return raiseConflict(record);
-        ++m_report.written;
-        return record.local == first ? Result<void>() : change(record.id, record.local);
-    }
-
-    Result<void> change(const RecordId &id, const std::optional<Fields> &fields)
-    {
-        TRY_ASSIGN(const Record stored, m_writer.visibleRecord(id));
-        TRY_ASSIGN(const auto pending, m_writer.pendingOperations(id));
-        return m_writer.write(m_transaction, stored, {fields, stored.fields, serverVersion(stored)}, pending);
-    }
-
-    /// Queues the local state of the stored \p record in an operation that the server rejects, and that is
-    /// never merged.
-    Result<void> raiseConflict(const CarriedRecord &record)
-    {
-        ++m_report.conflicting;
-        TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
-        // A conflict has only one local side.
-        if (m_context.account.isLocalOnly() || stored->sync.state == SyncState::Conflict)
-            return saveRevision(record, record.local);
-        const RevisionReason reason = record.local ? RevisionReason::Edited : RevisionReason::Deleted;
-        TRY(m_context.updateLocalState(m_transaction, *stored, record.local, reason));
-        Operation operation = makeOperation(
-            stored->collection, record.local ? OperationType::Update : OperationType::Delete, record.id,
-            record.local, noVersion, stored->fields, m_context.random, m_context.clock.now());
+        const Fields base = existsOnServer(record.server) ? record.server->fields : record.fields;
+        Operation operation =
+            makeOperation(record.collection, record.deleted ? OperationType::Delete : OperationType::Update,
+                          record.id, record.fields, noVersion, base, m_context.random, m_context.clock.now());
         operation.mayExistOnServer = true;
+        operation.state = state;
+        if (state == OperationState::Conflict)
+            operation.lastErrorCode = problemInfo(ProblemCode::VersionConflict).name;
         TRY(m_context.queue.append(m_transaction, operation));
-        return m_context.updateSyncStatus(m_transaction, record.id, reason);
+        return m_context.updateSyncStatus(m_transaction, record.id, RevisionReason::Edited);
     }
 
-    Result<void> saveRevision(const CarriedRecord &record, const std::optional<Fields> &fields)
+    Result<void> saveRevision(const CarriedRecord &record)
     {
-        if (!fields)
+        if (!record.local)
             return {};
-        return m_context.revisions.append(m_transaction, {collectionOf(record), record.id, *fields},
+        return m_context.revisions.append(m_transaction, {collectionOf(record), record.id, *record.local},
                                           RevisionReason::Merged, m_context.clock.now());
     }
 
     StoreContext &m_context;
+    Connection &m_connection;
     Transaction &m_transaction;
-    CarryReport &m_report;
+    const CarriedAccount &m_carried;
     MutationWriter m_writer;
+    bool m_isNew = false;
+    QSet<RecordId> m_revisedIds;    ///< had revisions before this transaction
+    std::optional<qint64> m_serial; ///< the last value that insertWithSerial() has stored
 };
 
 Result<void> prepareCarriedRecord(const Schema &schema, CarriedRecord &record)
 {
+    const bool isSynced = record.local == record.server;
     for (std::optional<Fields> *state : {&record.local, &record.server}) {
-        if (!*state)
-            continue;
-        const Collection *collection = schema.find(record.collection);
-        if (!collection)
-            return Error{ErrorKind::InvalidArgument,
-                         u"the schema has no collection \"%1\""_s.arg(record.collection)};
-        const auto prepared = prepareFields(*collection, **state);
-        if (!prepared)
-            return Error{ErrorKind::InvalidArgument, u"the record %1 is invalid: %2"_s.arg(
-                                                         record.id.toString(), prepared.error().detail)};
-        *state = *prepared;
+        if (isSynced && state == &record.server)
+            record.server = record.local;
+        else if (*state) {
+            const Collection *collection = schema.find(record.collection);
+            const auto prepared = collection ? prepareFields(*collection, **state)
+                                             : Error{ErrorKind::InvalidArgument, u"unknown collection"_s};
+            if (!prepared)
+                return Error{ErrorKind::InvalidArgument, u"the record %1 is invalid: %2"_s.arg(
+                                                             record.id.toString(), prepared.error().detail)};
+            *state = *prepared;
+        }
     }
     return {};
 }
 
 } // namespace
 
-Result<CarryReport> carryRecords(const DatabaseHandle &database, QList<CarriedRecord> records,
-                                 const Progress &progress)
+Result<AccountId> carryAccount(const DatabaseHandle &database, CarriedAccount carried,
+                               const Progress &progress)
 {
-    TRY_ASSIGN(const auto context, StoreContext::open(database));
-    for (CarriedRecord &record : records) {
+    for (CarriedRecord &record : carried.records) {
         TRY(progress.check());
         TRY(prepareCarriedRecord(database.schema, record));
     }
-    CarryReport report;
-    for (qsizetype offset = 0; offset < records.size(); offset += recordsPerTransaction) {
-        TRY(progress.report({offset, double(offset) / double(records.size())}));
-        const QList<CarriedRecord> batch = records.mid(offset, recordsPerTransaction);
-        TRY(runInTransaction(*context->connection, [&](Transaction &transaction) -> Result<void> {
-            RecordCarrier carrier(*context, transaction, report);
-            for (const CarriedRecord &record : batch)
-                TRY(carrier.carry(record));
-            return {};
-        }));
-        context->connection->yieldWriteLock();
-    }
-    return report;
+    TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
+    TRY_ASSIGN(const Account account, runInTransaction(*connection, [&](Transaction &transaction) {
+                   return AccountRepository(*connection).addSignedOut(transaction, carried.account);
+               }));
+    TRY_ASSIGN(const auto context,
+               StoreContext::open(std::move(connection), database.withAccount(account.id)));
+    TRY(execute(*context->connection, u"PRAGMA cache_size = -65536"_s));
+    TRY(runInTransaction(*context->connection, [&](Transaction &transaction) {
+        return AccountCarrier(*context, transaction, carried).carry(progress);
+    }));
+    return account.id;
+}
+
+Result<void> dropCarriedRecords(const DatabaseHandle &database)
+{
+    TRY_ASSIGN(const auto context, StoreContext::open(database));
+    return runInTransaction(*context->connection, [&](Transaction &) -> Result<void> {
+        for (const CollectionTable &table : context->records.tables())
+            TRY(execute(
+                *context->connection,
+                u"DELETE FROM %1 WHERE sync_state = ? AND account_id = (SELECT account_id FROM accounts "
+                "WHERE account_id = ? AND repaired_serial = ?)"_s.arg(table.name()),
+                SyncState::Synced, database.account, carriedRepairSerial));
+        return {};
+    });
 }
 
 } // namespace daybook

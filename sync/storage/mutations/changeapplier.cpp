@@ -374,7 +374,7 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
                selectAll(
                    *m_context.connection,
                    u"SELECT local_id FROM %1 AS scanned WHERE account_id = ? AND local_id > ? "
-                   "AND server_serial < ? AND version > 0 AND NOT EXISTS (SELECT 1 FROM invalid_records "
+                   "AND server_serial < ? AND version >= 0 AND NOT EXISTS (SELECT 1 FROM invalid_records "
                    "WHERE account_id = scanned.account_id AND local_id = scanned.local_id) "
                    "ORDER BY local_id LIMIT ?"_s.arg(
                        allRecordsSql(m_context.schema, u"account_id, local_id, server_serial, version"_s)),
@@ -383,6 +383,11 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
     for (const RecordId &id : missing) {
         m_scanPosition = id;
         TRY_ASSIGN(const auto record, m_context.records.find(id));
+        if (record->server->version == noVersion) { // Nothing is lost; see CarriedRecord::assumedSerial.
+            TRY(m_context.records.clearServerState(transaction, id));
+            TRY(m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely));
+            continue;
+        }
         TRY(RollbackRepair(m_context).repair(transaction, *record, std::nullopt,
                                              RollbackRepair::Relation::Ancestor));
     }

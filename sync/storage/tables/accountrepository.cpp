@@ -95,6 +95,19 @@ Result<QList<Account>> AccountRepository::serverAccounts() const
                      readAccount);
 }
 
+Result<Account> AccountRepository::addSignedOut(Transaction &, const Account &account)
+{
+    TRY(execute(m_connection,
+                u"INSERT INTO accounts (account_id, server_origin, server_account_id, "
+                "username, display_name, signed_in) "
+                "VALUES ((SELECT max(id) + 1 FROM (SELECT account_id AS id FROM accounts "
+                "UNION SELECT value + 0 FROM meta WHERE key = 'max_account_id')), ?, ?, ?, ?, 0) "
+                "ON CONFLICT (server_origin, server_account_id) DO NOTHING"_s,
+                account.serverOrigin, account.serverAccountId, account.username, account.displayName));
+    return selectAccount(m_connection, "WHERE server_origin = ? AND server_account_id = ?"_L1,
+                         account.serverOrigin, account.serverAccountId);
+}
+
 Result<Account> AccountRepository::signIn(Transaction &transaction, const Account &account)
 {
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
@@ -110,19 +123,12 @@ Result<Account> AccountRepository::signIn(Transaction &transaction, const Accoun
     TRY(signOutWhere(u"signed_in = 1"_s));
     // A recovery can sign out an account during its transfer. Later local records may be another user's.
     TRY(clearUnfinishedTransfer(transaction));
+    TRY_ASSIGN(const Account added, addSignedOut(transaction, account));
     TRY(execute(m_connection,
-                u"INSERT INTO accounts (account_id, server_origin, server_account_id, "
-                "username, display_name, signed_in, sign_in_number) "
-                "VALUES ((SELECT max(id) + 1 FROM (SELECT account_id AS id FROM accounts "
-                "UNION SELECT value + 0 FROM meta WHERE key = 'max_account_id')), "
-                "?, ?, ?, ?, 1, (SELECT max(sign_in_number) + 1 FROM accounts)) "
-                "ON CONFLICT (server_origin, server_account_id) DO UPDATE SET "
-                "username = excluded.username, display_name = excluded.display_name, "
-                "signed_in = 1, sign_in_number = excluded.sign_in_number"_s,
-                account.serverOrigin, account.serverAccountId, account.username, account.displayName));
-    TRY_ASSIGN(const auto stored,
-               selectAccount(m_connection, "WHERE server_origin = ? AND server_account_id = ?"_L1,
-                             account.serverOrigin, account.serverAccountId));
+                u"UPDATE accounts SET username = ?, display_name = ?, signed_in = 1, "
+                "sign_in_number = (SELECT max(sign_in_number) + 1 FROM accounts) WHERE account_id = ?"_s,
+                account.username, account.displayName, added.id));
+    TRY_ASSIGN(const Account stored, byId(added.id));
     // Other devices may have changed the account while it was signed out.
     TRY(setDownloadComplete(m_connection, transaction, stored.id, false));
     // If a replaced account returns, it must download the records that were transferred out of it.

@@ -13,6 +13,9 @@ class Transaction;
 struct BackoffState;
 struct Schema;
 
+/// The `meta` key that marks a file from writeBackup(). Its value is the id of the account.
+constexpr QLatin1StringView backupAccountKey("backup_account");
+
 /// Reads and writes the accounts of one database file. Use it only in the thread of its connection.
 class AccountRepository
 {
@@ -28,6 +31,9 @@ public:
     /// Returns all accounts except the local-only account, ordered by their last sign-in, most recent first.
     Result<QList<Account>> serverAccounts() const;
 
+    /// Returns the account with the server origin and server account id of \p account. Adds it if it is
+    /// missing.
+    Result<Account> addSignedOut(Transaction &transaction, const Account &account);
     /// Signs in \p account and signs out all other accounts.
     ///
     /// If an account with the same server origin and server account id exists, its names are updated;

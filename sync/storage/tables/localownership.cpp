@@ -39,6 +39,16 @@ Result<void> reassignLocalPeriods(Connection &database, Transaction &, AccountId
                    periodOwnerKeyPrefix, source);
 }
 
+Result<void> addLocalPeriods(Connection &database, Transaction &, const Account &owner,
+                             const QStringList &periods)
+{
+    const QString sql = u"INSERT OR IGNORE INTO meta VALUES (?, ?)"_s;
+    for (const QString &period : periods)
+        TRY(owner.isLocalOnly() ? execute(database, sql, localPeriodKey, period)
+                                : execute(database, sql, QString(periodOwnerKeyPrefix + period), owner.id));
+    return {};
+}
+
 Result<void> copyLocalPeriodOwners(Connection &database)
 {
     TRY(execute(database,

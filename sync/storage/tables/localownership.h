@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/ids.h"
+#include "sync/core/account/account.h"
 #include "sync/core/result.h"
 
 #include <QSet>
@@ -27,6 +27,10 @@ Result<void> endLocalPeriod(Connection &database, Transaction &transaction, Acco
 /// Assigns the periods of the replaced account \p source to \p target.
 Result<void> reassignLocalPeriods(Connection &database, Transaction &transaction, AccountId source,
                                   AccountId target);
+/// Assigns the \p periods of another database to \p owner. The local-only account continues such a period if
+/// \p database is still in its first one.
+Result<void> addLocalPeriods(Connection &database, Transaction &transaction, const Account &owner,
+                             const QStringList &periods);
 /// Adds the owners that the attached database `copy` knows and the recovered \p database lacks. A missing
 /// account is added as signed out.
 Result<void> copyLocalPeriodOwners(Connection &database);

@@ -40,11 +40,17 @@ Result<void> RevisionLog::append(Transaction &transaction, const Record &record,
     TRY(recordDayOfUse(m_connection, transaction, now)); // Protects the revision if the clock is behind.
     const std::optional<qint64> version =
         record.server ? std::optional(record.server->version) : std::nullopt;
+    return insert(transaction, record.collection.name, record.id, {reason, now, version, record.fields});
+}
+
+Result<void> RevisionLog::insert(Transaction &transaction, const QString &collection, const RecordId &id,
+                                 const Revision &revision)
+{
     return transaction.insert({u"record_history"_s,
                                u"account_id, collection, local_id, reason, replaced_at, version, fields"_s,
                                u"?, ?, ?, ?, ?, ?, ?"_s},
-                              toColumns(m_account, record.collection.name, record.id, reason, now, version,
-                                        QString::fromUtf8(encodeFields(record.fields))));
+                              toColumns(m_account, collection, id, revision.reason, revision.replacedAt,
+                                        revision.version, QString::fromUtf8(encodeFields(revision.fields))));
 }
 
 Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) const

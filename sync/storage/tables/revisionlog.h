@@ -30,6 +30,9 @@ public:
 
     /// Saves the current local state of \p record as a revision.
     Result<void> append(Transaction &, const Record &record, RevisionReason reason, Instant now);
+    /// Stores \p revision as the newest revision of the record \p id. Does not count its day as a day of use.
+    Result<void> insert(Transaction &, const QString &collection, const RecordId &id,
+                        const Revision &revision);
     /// Returns up to \p limit revisions of the record, newest first.
     Result<QList<Revision>> revisionsOf(const RecordId &id, int limit) const;
     /// Returns the state into which the server has adjusted the recent local state \p fields of \p record, or
