@@ -251,7 +251,10 @@ set(check_version3 ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/check ${CM
 add_test(NAME version3 COMMAND ${check_version3} Files Sqlite)
 add_test(NAME version3_postgresql COMMAND ${check_version3} Postgresql)
 add_test(NAME version3_rowids COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/rowids ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(version3 version3_postgresql version3_rowids PROPERTIES
+set(check_earlier ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/earlier/check ${test_programs})
+add_test(NAME upgrade COMMAND ${check_earlier} Files Sqlite)
+add_test(NAME upgrade_postgresql COMMAND ${check_earlier} Postgresql)
+set_tests_properties(version3 version3_postgresql version3_rowids upgrade upgrade_postgresql PROPERTIES
   TIMEOUT 400
   ENVIRONMENT "DAYBOOK_FAKETIME=${DAYBOOK_FAKETIME};DAYBOOK_POSTGRESQL_FOLDER=${DAYBOOK_POSTGRESQL_FOLDER}")
 
@@ -267,7 +270,7 @@ set_tests_properties(tst_featureactions tst_household tst_minimalexample tst_tra
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} conformance_postgresql_2 tst_checkcommand tst_copycommand tst_databasetimeout
-  tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback version3_postgresql)
+  tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback upgrade_postgresql version3_postgresql)
 # conda-forge lacks the tools for the phone page, PgBouncer, desktop-file-utils and a Qt with libproxy. Only Debian gets zsh.
 daybook_label_tests(debian web web_webkit web_types tst_postgresql packaging desktop_proxy completion)
 

@@ -106,10 +106,12 @@ add_library(daybook_server_options STATIC
   trackers/phonerequests.cpp trackers/phonerequests.h
   trackers/readingbuilder.cpp trackers/readingbuilder.h
   trackers/recententries.cpp trackers/recententries.h
-  trackers/readingrequest.cpp trackers/readingrequest.h)
+  trackers/readingrequest.cpp trackers/readingrequest.h
+  upgrade/oldrecords.cpp upgrade/oldrecords.h
+  upgrade/oldtables.cpp upgrade/oldtables.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core
-  PRIVATE CLI11::CLI11)
+  PRIVATE daybook_conversion CLI11::CLI11)
 file(GLOB web_files CONFIGURE_DEPENDS web/*.css web/*.html web/*.js web/*.png web/*.webmanifest)
 qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
 file(GLOB subject_icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/subject-*.svg)

@@ -7,6 +7,7 @@
 #include "app/server/storage/erasure.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
+#include "app/server/upgrade/oldtables.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -146,7 +147,7 @@ Result<RestoreReport> keepLaterChanges(const ServiceOptions &options, const QStr
     // A server that has lost its database starts with an empty one.
     if (!replaced || (replaced->lastChanges.isEmpty() && replaced->removed.isEmpty()))
         return report;
-    const auto changes = openAndMigrate(replacedPath)
+    const auto changes = upgradeOldDatabase(replacedPath) && openAndMigrate(replacedPath)
                              ? carryOverChanges(replacedPath, restoredPath, options.schema)
                              : backupError(u"Cannot upgrade the current database."_s);
     if (changes)
@@ -166,6 +167,7 @@ Result<RestoreReport> prepareForServing(const ServiceOptions &options, const QSt
     restored.snapshotFolder.clear();
     TRY(copyDatabase(source, restored.databaseLocation));
     TRY(checkStructure(restored.databaseLocation, isCanceled));
+    TRY(upgradeOldDatabase(restored.databaseLocation));
     if (const auto upgraded = openAndMigrate(restored.databaseLocation); !upgraded)
         return upgraded.error();
 

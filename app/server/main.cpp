@@ -12,6 +12,7 @@
 #include "app/server/serveroptions.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
+#include "app/server/upgrade/oldtables.h"
 #include "sync/internal/logging.h"
 #include "sync/internal/outputcheck.h"
 #include "sync/internal/text.h"
@@ -72,6 +73,8 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
         if (!existing && (options.command != AddAccount || existing.error().kind != ErrorKind::NotFound))
             return withDatabaseName(existing.error(), path);
     }
+    if (const auto upgraded = upgradeOldDatabase(path); !upgraded)
+        return withDatabaseName(upgraded.error(), path);
     auto service = Service::open(serviceOptions, clock);
     if (!service)
         return withDatabaseName(service.error(), path);

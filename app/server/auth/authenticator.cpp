@@ -44,6 +44,19 @@ std::optional<Problem> checkAccess(const Actor &actor, AccessRule rule)
     return Problem{ProblemCode::Forbidden, u"This API token is read-only. Use it with GET /v1/changes."_s};
 }
 
+/// Returns a temporary problem for a client before 3.0, so that it keeps its queue until it is upgraded. It
+/// would otherwise write records in the old format. Only the default user agent of Qt distinguishes it from
+/// its successor.
+std::optional<Problem> checkClientVersion(const ServerRequest &request, const Actor &actor)
+{
+    if (!actor.grants.contains(oldSessionMark) ||
+        request.headerValues("User-Agent").value(0) != "Mozilla/5.0")
+        return std::nullopt;
+    return Problem{
+        ProblemCode::StorageUnavailable,
+        u"This version of Daybook is too old for the server. Upgrade it; unsent changes stay on the device."_s};
+}
+
 } // namespace
 
 Authenticator::Authenticator(const Clock &clock, SessionLifetimes lifetimes, int requestsPerMinute)
@@ -71,6 +84,8 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Acces
         if (transaction.needsRestartAsWrite())
             return ServerResponse{};
         if (const auto problem = checkAccess(*actor, rule))
+            return problemResponse(*problem);
+        if (const auto problem = checkClientVersion(request, *actor))
             return problemResponse(*problem);
         if (const auto problem = checkAccount(request, *actor, rule.accountHeader))
             return problemResponse(*problem);

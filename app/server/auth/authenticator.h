@@ -7,6 +7,9 @@
 
 namespace daybook::server {
 
+/// The grant of a device session that was started with Daybook 2.0 or earlier.
+inline constexpr QLatin1StringView oldSessionMark("before-3.0");
+
 /// Whether an endpoint requires the Daybook-Account header.
 enum class AccountHeader { Required, Optional };
 

@@ -83,8 +83,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
                  .timeZone = rows.text(11),
                  .credentialId = rows.text(13),
                  .quotaBytes = rows.optionalInteger(15)};
-        if (actor.scope == AccessScope::Phone)
-            actor.grants = QJsonDocument::fromJson(rows.bytes(14)).toVariant().toStringList();
+        if (const QByteArray grants = rows.bytes(14); !grants.isEmpty())
+            actor.grants = QJsonDocument::fromJson(grants).toVariant().toStringList();
         number = rows.integer(1);
         needsWrite =
             rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >=

@@ -39,7 +39,7 @@ std::pair<QString, qint64> seriesPosition(const StoredRecord &record)
 
 RecordRepository::~RecordRepository()
 {
-    writePostponedRows();
+    writeRecordRows(m_transaction, m_postponedRows);
     if (m_writeCount > 0 || m_addedBytes != 0)
         m_transaction.execute("UPDATE account_state SET last_change = last_change + ?,"
                               " stored_bytes = stored_bytes + ? WHERE actor_id = ?",
@@ -183,25 +183,30 @@ void RecordRepository::write(StoredRecord &record)
         m_subscribers = Outbox(m_transaction).subscribers(m_actorId);
     const qint64 changeNumber = m_account->lastChange + ++m_writeCount;
     record.resource.version = std::max(record.resource.version, m_account->lowestVersion);
-    const RecordResource &resource = record.resource;
-    const QByteArray fields = encodeFields(resource.fields);
+    const QByteArray fields = encodeFields(record.resource.fields);
     const qint64 bytes = storedBytesOf(record.deleted, fields);
     m_addedBytes += bytes - std::exchange(record.storedBytes, bytes);
-    const auto [series, sortKey] = seriesPosition(record);
-    m_postponedRows.insert(m_postponedRows.end(),
-                           {m_actorId, packRecordId(resource.id), record.collection.name, resource.version,
-                            record.deleted, toEpochMilliseconds(resource.createdAt),
-                            toEpochMilliseconds(resource.updatedAt), changeNumber,
-                            packKey(record.lastOperationId), SqlValue::fromUtf8(fields), series, sortKey});
-    if (!m_prefetched.contains(resource.id))
-        writePostponedRows();
+    appendRecordRow(m_postponedRows, m_actorId, record, changeNumber, fields);
+    if (!m_prefetched.contains(record.resource.id))
+        writeRecordRows(m_transaction, std::exchange(m_postponedRows, {}));
     Outbox(m_transaction).add(m_actorId, m_subscribers, record);
     record.changeNumber = changeNumber;
 }
 
-void RecordRepository::writePostponedRows()
+void appendRecordRow(std::vector<SqlValue> &rows, qint64 actorId, const StoredRecord &record,
+                     qint64 changeNumber, const QByteArray &fields)
 {
-    m_transaction.executeForRows(
+    const RecordResource &resource = record.resource;
+    const auto [series, sortKey] = seriesPosition(record);
+    rows.insert(rows.end(),
+                {actorId, packRecordId(resource.id), record.collection.name, resource.version, record.deleted,
+                 toEpochMilliseconds(resource.createdAt), toEpochMilliseconds(resource.updatedAt),
+                 changeNumber, packKey(record.lastOperationId), SqlValue::fromUtf8(fields), series, sortKey});
+}
+
+void writeRecordRows(Transaction &transaction, std::span<const SqlValue> rows)
+{
+    transaction.executeForRows(
         {.prefix =
              "INSERT INTO records (actor_id, record_id, collection, version, deleted,"
              " created_at, updated_at, change_number, last_operation_id, fields, series, sort_key) VALUES ",
@@ -211,7 +216,7 @@ void RecordRepository::writePostponedRows()
                    " change_number = excluded.change_number,"
                    " last_operation_id = excluded.last_operation_id, fields = excluded.fields,"
                    " series = excluded.series, sort_key = excluded.sort_key"},
-        std::exchange(m_postponedRows, {}));
+        rows);
 }
 
 Collection collectionNamed(const Schema &schema, const QString &name)

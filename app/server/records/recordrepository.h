@@ -92,7 +92,6 @@ public:
 
 private:
     StoredRecord recordFromRow(const Rows &rows) const;
-    void writePostponedRows();
 
     Transaction &m_transaction;
     const Schema &m_schema;
@@ -105,6 +104,12 @@ private:
     std::map<RecordId, std::optional<StoredRecord>> m_prefetched;
     std::vector<SqlValue> m_postponedRows;
 };
+
+/// Appends the columns of \p record to \p rows. \p fields is the result of encodeFields().
+void appendRecordRow(std::vector<SqlValue> &rows, qint64 actorId, const StoredRecord &record,
+                     qint64 changeNumber, const QByteArray &fields);
+/// Inserts or replaces the \p rows of appendRecordRow(). Changes neither the AccountState nor the outbox.
+void writeRecordRows(Transaction &transaction, std::span<const SqlValue> rows);
 
 /// Returns the descriptor of \p name in \p schema, or one without fields if the schema has none.
 Collection collectionNamed(const Schema &schema, const QString &name);

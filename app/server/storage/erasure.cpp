@@ -80,12 +80,10 @@ bool commitMarkers(Database &database, const QSet<qint64> &actorIds, const QStri
     return !transaction.hasFailed() && !database.commit().has_value();
 }
 
-/// Returns whether \p path is empty or from version 2.0 or earlier, whose accounts were never upgraded.
-bool predatesAllAccounts(const QString &path)
+std::optional<int> schemaVersionOf(const QString &path)
 {
     const auto database = Database::open(path, Database::OpenMode::ReadOnly);
-    const std::optional<int> version = database ? (*database)->schemaVersion() : std::nullopt;
-    return version && *version < schemaMigrations().front().version;
+    return database ? (*database)->schemaVersion() : std::nullopt;
 }
 
 bool usesWriteAheadLog(const QString &path)
@@ -142,11 +140,15 @@ Result<AccountInventory> readAccountInventory(const QString &path)
     Transaction transaction(*database, Transaction::Access::Read);
     if (const auto failure = database->beginRead())
         transaction.fail(*failure);
+    // Before version 2.0, the counters were columns of the accounts.
+    const QByteArray accounts = database->schemaVersion() < SchemaOfVersion2
+                                    ? "accounts"
+                                    : "accounts LEFT JOIN account_state USING (actor_id)";
     AccountInventory inventory;
-    for (Rows rows =
-             transaction.execute("SELECT actor_id, password_hash = '', last_change FROM accounts"
-                                 " LEFT JOIN account_state USING (actor_id) WHERE instr(account_id, ?) <> 1",
-                                 {QString(orphanAccountPrefix)});
+    for (Rows rows = transaction.execute(QByteArray("SELECT actor_id, password_hash = '', last_change FROM " +
+                                                    accounts + " WHERE instr(account_id, ?) <> 1")
+                                             .constData(),
+                                         {QString(orphanAccountPrefix)});
          rows.next();) {
         if (rows.flag(1))
             inventory.removed += rows.integer(0);
@@ -154,8 +156,10 @@ Result<AccountInventory> readAccountInventory(const QString &path)
             inventory.lastChanges.insert(rows.integer(0), rows.integer(2));
     }
     // Service::beginEpoch() sets the lowest versions to the current time.
-    if (Rows rows = transaction.execute("SELECT max(coalesce(max(lowest_version), 0), min(created_at) / 1000)"
-                                        " FROM accounts LEFT JOIN account_state USING (actor_id)");
+    if (Rows rows = transaction.execute(
+            QByteArray("SELECT max(coalesce(max(lowest_version), 0), min(created_at) / 1000) FROM " +
+                       accounts)
+                .constData());
         rows.next())
         inventory.epochStart = rows.integer(0);
     for (Rows rows = transaction.execute("SELECT name, value FROM meta WHERE instr(name, ?) = 1",
@@ -181,9 +185,13 @@ bool eraseAccounts(const QString &path, const QSet<qint64> &actorIds, const std:
     if (QFile::exists(path + "-journal"_L1) && !Database::open(path))
         return false;
     const auto inventory = readAccountInventory(path);
+    const std::optional<int> version = schemaVersionOf(path);
+    const bool isOld = version && isOldSchema(*version);
     if (!inventory)
-        return predatesAllAccounts(path);
-    const QSet<qint64> remaining = actorIds - inventory->erased;
+        return version && *version < schemaMigrations().front().version && !isOld;
+    QSet<qint64> remaining = actorIds - inventory->erased;
+    if (isOld) // The file may be from a database that the operator has replaced with a new one.
+        remaining &= inventory->present() + inventory->removed;
     if (remaining.isEmpty())
         return true;
     const bool hadWriteAheadLog = usesWriteAheadLog(path);

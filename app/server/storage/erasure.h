@@ -42,7 +42,7 @@ struct AccountInventory
 Result<AccountInventory> readAccountInventory(const QString &path);
 
 /// Deletes the accounts \p actorIds from the SQLite database \p path, records their removal, and rewrites the
-/// file. Changes nothing if they are already erased, or if the file is empty or from version 2.0 or earlier.
+/// file. Changes nothing if they are already erased, or if the file is empty or has an unreleased schema.
 ///
 /// \returns false if the file is damaged or not writable, or for a reason of eraseRemovedAccounts(). After a
 /// failure or a crash, the other accounts are intact, and the call can be repeated.

@@ -186,8 +186,6 @@ constexpr const char *initialSchema[] = {
 
 // checkSchemaObjects() compares the text of the CREATE statements, so it must be adapted if a migration
 // alters or drops a table.
-//
-// Versions 1 to 8 belong to Daybook 2.0 and earlier, and version 9 was never released.
 constexpr std::array allMigrations = {Migration{10, initialSchema}};
 
 bool applyMigrations(Database &database, std::span<const Migration> migrations, int from)
@@ -242,12 +240,39 @@ Result<void> checkSchemaVersion(int version, std::span<const Migration> migratio
     if (version > migrations.back().version)
         return Error{ErrorKind::StoreTooNew,
                      u"The database was created by a newer version of daybook-server."_s};
-    if (version > 0 && version < migrations.front().version)
+    if (version > 0 && version < migrations.front().version && !isOldSchema(version))
         return Error{
             ErrorKind::StoreUnavailable,
-            u"The database is from daybook-server 2.0 or earlier, and cannot be upgraded. It is unchanged. "
-            "Start with a new database; see \"Upgrade from 2.0\" in the server guide."_s};
+            u"The database has the schema version %1, which no release of daybook-server has written. It is "
+            "unchanged. Open it with the next release after the program that wrote it."_s.arg(version)};
     return {};
+}
+
+Error outdatedSchemaError(int version, int latestVersion)
+{
+    return {
+        ErrorKind::StoreUnavailable,
+        u"The database has schema version %1 instead of %2. Run \"serve\" on it, or on a copy, to upgrade it."_s
+            .arg(version)
+            .arg(latestVersion)};
+}
+
+Error foreignObjectError(const ResultSet &row)
+{
+    return {ErrorKind::StoreCorrupt,
+            u"The database has the %1 \"%2\", which daybook-server did not create in this form. "
+            "Undo that change, or use another file."_s.arg(row.text(0), row.text(1))};
+}
+
+/// The text of the old CREATE statements depends on the migrations that the database has passed.
+Result<void> checkOldSchemaObjects(Database &database)
+{
+    const auto rows = database.query(
+        "SELECT type, name FROM sqlite_schema WHERE type <> 'index' AND sql NOT LIKE 'CREATE TABLE %'", {});
+    if (rows->next())
+        return foreignObjectError(*rows);
+    return rows->failure() ? Error{ErrorKind::StoreUnavailable, u"Cannot read the schema."_s}
+                           : Result<void>();
 }
 
 /// Returns whether the object that \p sql creates runs no code in the statements of the server.
@@ -260,7 +285,8 @@ bool isHarmlessAddition(const QByteArray &sql)
 }
 
 /// Works like migrate(), but leaves the transaction open after a failure.
-Result<void> runMigration(Database &database, const QString &location, std::span<const Migration> migrations)
+Result<void> runMigration(Database &database, const QString &location, std::span<const Migration> migrations,
+                          const OldSchemaUpgrade &upgradeOld)
 {
     const int latestVersion = migrations.back().version;
     const Error failure{ErrorKind::StoreUnavailable,
@@ -271,24 +297,36 @@ Result<void> runMigration(Database &database, const QString &location, std::span
     TRY(checkSchemaVersion(*version, migrations));
     if (*version == latestVersion)
         return database.run("COMMIT") ? Result<void>() : failure;
+    const bool isOld = isOldSchema(*version);
+    if (isOld && !upgradeOld)
+        return outdatedSchemaError(*version, latestVersion);
     // The write lock is held, so the snapshot contains exactly the state that is migrated.
     const QString path = location + u".before-schema-%1"_s.arg(latestVersion);
     if (*version > 0 && !isPostgres(location) && !writeSnapshot(location, path))
         return Error{ErrorKind::StoreUnavailable,
                      u"Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
                      "space and the permissions of the folder. The database is unchanged."_s.arg(path)};
-    if (!applyMigrations(database, migrations, *version) || !database.endMigration(latestVersion))
+    if ((isOld && !upgradeOld(database, *version)) ||
+        !applyMigrations(database, migrations, isOld ? migrations.front().version : *version) ||
+        !database.endMigration(latestVersion))
         return failure;
     return {};
 }
 
 } // namespace
 
+bool isOldSchema(int version)
+{
+    return version == SchemaOfVersion01 || version == SchemaOfVersion1 || version == SchemaOfVersion2;
+}
+
 std::span<const Migration> schemaMigrations() { return allMigrations; }
 
 Result<void> checkSchemaObjects(Database &database, std::span<const Migration> migrations)
 {
     const int version = database.schemaVersion().value_or(0);
+    if (isOldSchema(version))
+        return checkOldSchemaObjects(database);
     QByteArrayList expected;
     for (const Migration &migration : migrations)
         for (const char *statement : migration.statements)
@@ -298,9 +336,7 @@ Result<void> checkSchemaObjects(Database &database, std::span<const Migration> m
         database.query("SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY rowid", {});
     while (rows->next()) {
         if (!expected.removeOne(rows->bytes(2)) && !isHarmlessAddition(rows->bytes(2)))
-            return Error{ErrorKind::StoreCorrupt,
-                         u"The database has the %1 \"%2\", which daybook-server did not create in this form. "
-                         "Undo that change, or use another file."_s.arg(rows->text(0), rows->text(1))};
+            return foreignObjectError(*rows);
     }
     if (rows->failure())
         return Error{ErrorKind::StoreUnavailable, u"Cannot read the schema."_s};
@@ -330,9 +366,10 @@ Result<std::unique_ptr<Database>> openAndMigrate(const QString &location)
     return database;
 }
 
-Result<void> migrate(Database &database, const QString &location, std::span<const Migration> migrations)
+Result<void> migrate(Database &database, const QString &location, std::span<const Migration> migrations,
+                     const OldSchemaUpgrade &upgradeOld)
 {
-    const Result<void> result = runMigration(database, location, migrations);
+    const Result<void> result = runMigration(database, location, migrations, upgradeOld);
     if (!result)
         database.run("ROLLBACK");
     return result;
@@ -350,10 +387,7 @@ Result<std::unique_ptr<Database>> openReadOnly(const QString &location, Required
     const int latestVersion = migrations.back().version;
     TRY(checkSchemaVersion(*version, migrations));
     if (*version < latestVersion && required == RequiredSchema::Current)
-        return Error{ErrorKind::StoreUnavailable,
-                     u"The database has schema version %1 instead of %2. Run \"serve\" on it, "
-                     "or on a copy, to upgrade it."_s.arg(*version)
-                         .arg(latestVersion)};
+        return outdatedSchemaError(*version, latestVersion);
     if (!isPostgres(location))
         TRY(checkSchemaObjects(*database, migrations));
     return database;

@@ -3,6 +3,7 @@
 #include "app/server/trackers/entrydraft.h"
 #include "app/server/trackers/recententries.h"
 #include "models/calendar/accountsettings.h"
+#include "models/conversion/version2tracker.h"
 #include "models/tracker/checkedentry.h"
 #include "models/tracker/payment.h"
 #include "models/tracker/trackerrecord.h"
@@ -259,7 +260,9 @@ Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneV
 RecordDraft readPhoneEntry(ObjectReader &members)
 {
     const RecordId id = members.recordId("id");
-    EntryFields entry{.trackerId = members.recordId("tracker"),
+    // The queue of a phone can have entries from version 2.0, which name their tracker by its key.
+    const QString tracker = members.text("tracker");
+    EntryFields entry{.trackerId = RecordId::fromString(tracker).value_or(Version2Tracker::idOf(tracker)),
                       .recordedAt = readEntryTime(members),
                       .note = members.optionalText("note", maximumNoteCodePoints),
                       .label = members.optionalText("label", maximumLabelCodePoints),

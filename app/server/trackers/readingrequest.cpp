@@ -256,6 +256,23 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     return completed;
 }
 
+/// Returns the content from which the versions before 3.0 have computed the fingerprint of \p request.
+QList<Fields> readingInOldForm(const ReadingRequest &request, const DraftContext &)
+{
+    Fields fields{{u"category"_s, request.trackerName},
+                  {u"note"_s, request.entry.note},
+                  {u"label"_s, request.entry.label},
+                  {u"values"_s, objectOf(request.values)},
+                  {u"unit"_s, request.unit},
+                  {u"units"_s, objectOf(request.units)}};
+    if (request.value)
+        fields.set(u"value"_s, *request.value);
+    if (const auto time =
+            request.unixTime ? OffsetDateTime{*request.unixTime} : request.entry.recordedAt.time())
+        fields.set(u"recordedAt"_s, *time);
+    return {fields};
+}
+
 } // namespace
 
 const Collection &bindingCollection()
@@ -279,6 +296,7 @@ Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
     return RecordDraft{.origin = RecordDraft::Origin::Sensor,
                        .collection = entryCollection(),
                        .requested = requested,
+                       .equivalentRequests = std::bind_front(readingInOldForm, request),
                        .complete = std::bind_front(completeReading, request),
                        .encodeResponse = encodeAddedEntry};
 }

@@ -65,10 +65,10 @@ private Q_SLOTS:
         QVERIFY(prepare(url, false, "DROP SCHEMA public;CREATE SCHEMA public"));
         QVERIFY(prepare(url, true, "SELECT 1"));
         QCOMPARE(check(), 0);
-        QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 8"));
+        QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 9")); // No release has it.
         QCOMPARE(check(), 1);
         QCOMPARE(ServerProcess(url).run({u"serve"_s}), 1);
-        QVERIFY(prepare(url, false, "SELECT 1 / (9 - max(version)) FROM schema_version")); // Still 8
+        QVERIFY(prepare(url, false, "SELECT 1 / (10 - max(version)) FROM schema_version")); // Still 9
         QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 999"));
         QCOMPARE(check(), 1);
     }

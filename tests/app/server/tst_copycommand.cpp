@@ -209,7 +209,7 @@ private Q_SLOTS:
         m_source = m_fixture->databasePath() + ".old"_L1;
         const QString original = QFINDTESTDATA("../../compatibility/data/server.sqlite");
         QVERIFY(QFile::copy(original, m_source));
-        QVERIFY(copy().contains("2.0 or earlier"_L1));
+        QVERIFY(copy().contains("Run \"serve\" on it"_L1));
         QVERIFY(fileContents(m_source) == fileContents(original));
     }
 

@@ -219,20 +219,17 @@ private Q_SLOTS:
         QVERIFY(filesIn(*m_folder).values().contains("damaged"));
     }
 
-    void refusesDatabaseOfVersion2()
+    void upgradesDatabaseOfVersion2OnlyForServing()
     {
         const QByteArray old = fileContents(QFINDTESTDATA("../../compatibility/data/server.sqlite"));
         QVERIFY(overwriteFile(m_database, old) && overwriteFile(m_backup, old));
-        const QByteArray before = fileContents(m_database) + fileContents(m_backup);
-        for (const QStringList &command : {QStringList{u"serve"_s},
-                                           {u"restored"_s},
-                                           {u"account"_s, u"list"_s},
-                                           {u"backup"_s, m_folder->filePath(u"second"_s)},
-                                           {u"restore"_s, m_backup}}) {
-            QCOMPARE(runQuietly(command), 1);
-            QVERIFY2(m_errorOutput.contains("2.0 or earlier"), m_errorOutput);
-            QVERIFY(fileContents(m_database) + fileContents(m_backup) == before);
-        }
+        QCOMPARE(runQuietly({u"account"_s, u"list"_s}), 1);
+        QVERIFY2(m_errorOutput.contains("Run \"serve\" on it"), m_errorOutput);
+        QCOMPARE(runQuietly({u"backup"_s, m_folder->filePath(u"second"_s)}), 0);
+        QVERIFY(fileContents(m_database) == old);
+        QCOMPARE(runQuietly({u"restore"_s, m_backup}), 0);
+        QVERIFY(fileContents(m_backup) == old);
+        QCOMPARE(runQuietly({u"check"_s}), 0);
     }
 
     void refersToPostgresqlTools()
