@@ -41,13 +41,24 @@ export function withIndexKeys(entry) {
 }
 
 /**
+ * Converts a definition of Daybook 2.0. Its key serves as the id, which the server accepts; see withTrackerId().
+ * @param {any} old
+ * @returns {Tracker}
+ */
+function upgradeTracker({key, journal, fields, ...old}) {
+  /** @param {Field} field */
+  const upgradeField = field => ({...field, scale: field.input === 'check' ? 1 : field.ratingWords.length, canBeNegative: true});
+  return {id: key, kind: 'measurement', subject: journal ? 'journal' : 'other', ...old, fields: fields.map(upgradeField)};
+}
+
+/**
  * Converts an entry of Daybook 2.0. The server recognizes it by its id, so a new idempotency key is safe.
  * @param {any} old
  * @returns {Entry}
  */
 function upgradeEntry({accountId, tracker, body: {id, ...content}, state, contentHash, ...old}) {
   return {
-    ...newEntry(accountId, tracker, content, id),
+    ...newEntry(accountId, upgradeTracker(tracker), content, id),
     state: state === 'pending' ? 'creating' : state,
     editCount: old.isCorrected ? 1 : 0,
     hashes: contentHash ? [contentHash] : [],
@@ -78,7 +89,8 @@ async function upgradeFromVersion1(database, settings, records) {
   }
   if (session) {
     usernames[session.accountId] = session.username;
-    settings.put({...session, state: session.isRevoked ? 'revoked' : 'active'}, 'session');
+    const trackers = session.trackers?.map(upgradeTracker);
+    settings.put({...session, trackers, state: session.isRevoked ? 'revoked' : 'active'}, 'session');
   }
   settings.put(usernames, 'usernames');
   settings.put(oldEntries.length, 'revision');

@@ -41,7 +41,7 @@ export function setText(id, text) {
  */
 export function trackerIcon({subject, color}) {
   const icon = element('span', {className: 'icon'});
-  // The definitions that Daybook 2.0 has stored have no subject.
+  // An entry that version 3.0 has taken over from 2.0 has no subject.
   icon.style.setProperty('--shape', `url("subject-${encodeURIComponent(subject ?? 'other')}.svg")`);
   icon.style.backgroundColor = color;
   return icon;

@@ -5,7 +5,7 @@ import {remainingDelayMs, send} from './api.js';
 import * as transitions from './entry.js';
 import * as store from './store.js';
 import {Problem} from './text.js';
-import {trackerIdAfterMove} from './transfer.js';
+import {trackerIdAfterMove, withTrackerId} from './transfer.js';
 import {currentDay, dayMs} from './values.js';
 
 /** @typedef {import('./api.js').Reply} Reply */
@@ -180,6 +180,11 @@ async function downloadTrackers(session) {
   if (session.state === 'revoked')
     changes.state = 'active';
   if (session.state === 'revoked' || JSON.stringify(trackers) !== JSON.stringify(session.trackers)) {
+    for (const entry of session.state === 'revoked' ? [] : await store.loadAllEntries(session.accountId)) {
+      const upgraded = withTrackerId(entry, trackers);
+      if (upgraded)
+        await store.replaceEntry(entry, upgraded);
+    }
     // The cause of a rejection may have ended, such as a tracker that the server had lost.
     for (const entry of await store.loadEntries(session.accountId, ['rejected'])) {
       const isMoved = entry.originAccountId !== entry.accountId;

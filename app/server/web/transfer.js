@@ -30,6 +30,24 @@ export function trackerIdAfterMove(entry, trackers) {
   return !isListed && namesakes.length === 1 && keepsMeaningIn(entry, namesakes[0]) ? namesakes[0].id : entry.tracker.id;
 }
 
+/**
+ * Returns `entry` with the id of its tracker among `trackers` if it has a key of Daybook 2.0 instead, and otherwise undefined.
+ *
+ * The id starts with the random part of the key, which is in base 32, or with zeros if the key is a plain name.
+ * @param {Entry} entry
+ * @param {Tracker[]} trackers
+ * @returns {Entry | undefined}
+ */
+export function withTrackerId(entry, trackers) {
+  const key = entry.content.tracker;
+  if (/^[0-9a-f-]{36}$/.test(key))
+    return undefined;
+  const randomPart = /.~([0-9a-v]{8})$/.exec(key)?.[1];
+  const prefix = parseInt(randomPart ?? '0', 32).toString(16).padStart(12, '0');
+  const tracker = trackers.find(({id, name}) => id.replace('-', '').startsWith(prefix) && (randomPart || name === entry.tracker.name));
+  return tracker && {...entry, tracker: {...entry.tracker, id: tracker.id}, content: {...entry.content, tracker: tracker.id}};
+}
+
 /** @param {Field} field */
 function exportedFormat({input, decimals, ratingWords}) {
   if (input === 'rating')

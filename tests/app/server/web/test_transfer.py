@@ -106,11 +106,19 @@ class TransferTest(PhoneTestCase):
         self.server.start()
 
     def test_sends_queue_of_version_2(self):
+        key = 'Mass~t3pm722n'
+        definition = {'key': key, 'name': 'Mass', 'fields': '[{"key":"weight","name":"Weight","unit":"kg","decimals":1}]'}
+        export = self.computer.folder / 'old.json'
+        export.write_text(json.dumps({'entries': [], 'trackers': {'id': definition}}))
+        self.computer('import', export)
+        self.computer('sync')
         self.phone.expect_idle()
         session, = (value for value in json.loads(self.phone.stored_text())[0] if isinstance(value, dict) and 'token' in value)
-        tracker = {key: session['trackers'][0][key] for key in ['id', 'name', 'color', 'fields']}
+        field = {'key': 'weight', 'name': 'Weight', 'input': 'number', 'unit': 'kg', 'decimals': 1, 'ratingWords': [],
+                 'spendingIsNegative': False}
+        tracker = {'key': key, 'name': 'Mass', 'color': '#1f7a70', 'group': '', 'journal': False, 'fields': [field]}
         old_session = {'accountId': session['accountId'], 'username': 'ann', 'token': session['token'], 'trackers': [tracker]}
-        body = {'id': '0b0e7c0a-5d0f-4c53-9a43-3f2f4e6a7b11', 'tracker': tracker['id'], 'recordedAt': '2026-01-02T08:00:00.000+01:00',
+        body = {'id': '0b0e7c0a-5d0f-4c53-9a43-3f2f4e6a7b11', 'tracker': key, 'recordedAt': '2026-01-02T08:00:00.000+01:00',
                 'values': [{'field': 'weight', 'number': 71, 'unit': 'kg', 'scale': 0}]}
         entry = {'accountId': session['accountId'], 'tracker': tracker, 'body': body, 'key': 'key', 'state': 'pending', 'savedAt': 1}
         self.phone.driver.get(self.server.url + '/phone/style.css')  # The same origin, without the page's scripts.
@@ -124,5 +132,10 @@ class TransferTest(PhoneTestCase):
             }};
             opening.onsuccess = () => resolve(opening.result.close());
         }})''')
+        self.go_offline()
         self.phone.open()
-        self.expect_synced(71)
+        self.phone.record(72, tracker='Mass')
+        self.go_online()
+        self.expect_synced(71, 72)
+        self.assertEqual({entry['tracker'] for entry in self.computer.entries()}, {'Mass'})
+        self.phone.expect_headline('Mass', '72.0 kg')
