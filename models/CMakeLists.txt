@@ -161,6 +161,7 @@ qt_add_resources(daybook_importexport profiles PREFIX /daybook BASE ${PROJECT_SO
 
 # Converts the records of Daybook 2.0 and earlier. The server uses this library too.
 add_library(daybook_conversion STATIC
+  conversion/knowndefinitions.cpp conversion/knowndefinitions.h
   conversion/version2converter.cpp conversion/version2converter.h
   conversion/version2rules.cpp conversion/version2rules.h
   conversion/version2tracker.cpp conversion/version2tracker.h)
@@ -169,8 +170,9 @@ target_link_libraries(daybook_conversion PUBLIC daybook_tracker PRIVATE daybook_
 # Reads the client databases of those versions.
 add_library(daybook_oldfiles STATIC
   conversion/earlierschemas.cpp conversion/earlierschemas.h
+  conversion/unsentchanges.cpp conversion/unsentchanges.h
   conversion/version2file.cpp conversion/version2file.h)
-target_link_libraries(daybook_oldfiles PUBLIC daybook_conversion daybook_store Qt6::Sql PRIVATE daybook_protocol)
+target_link_libraries(daybook_oldfiles PUBLIC daybook_conversion daybook_entrystore Qt6::Sql PRIVATE daybook_protocol)
 
 # Item models, which read through the RecordSource interface, and the other code for typed and displayed text.
 add_library(daybook_items STATIC

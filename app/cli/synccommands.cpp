@@ -3,7 +3,6 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"
-#include "models/store/daybookschema.h"
 #include "sync/internal/text.h"
 
 #include <DaybookSync/DatabaseInternals>
@@ -123,7 +122,7 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
     });
     database.internals().setFaults(arguments.faults);
     TRY(database.internals().open(
-        context.paths.databasePath(), daybookSchema(),
+        context.paths.databasePath(), context.paths.database().schema,
         {.accounts = accountOptions(context.paths), .syncMode = DatabaseOptions::SyncMode::Once}));
     if (database.internals().account().isLocalOnly())
         return notSignedInError();

@@ -2,7 +2,6 @@
 
 #include "app/desktop/scenarios.h"
 #include "app/profile/accountregistry.h"
-#include "models/store/daybookschema.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
@@ -76,7 +75,7 @@ Result<void> Application::startTemporary(const QString &title, const QString &no
 
 Result<void> Application::openProfile(const Database *sessionOwner)
 {
-    return m_database.internals().open(m_paths.databasePath(), daybookSchema(),
+    return m_database.internals().open(m_paths.databasePath(), m_paths.database().schema,
                                        {.accounts = accountOptions(m_paths),
                                         .storeFactory = AccountSession::openStore,
                                         .sessionOwner = sessionOwner});

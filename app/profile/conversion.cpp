@@ -2,9 +2,11 @@
 
 #include "app/profile/oldfiles.h"
 #include "models/calendar/accountsettings.h"
+#include "models/conversion/knowndefinitions.h"
 #include "models/conversion/version2file.h"
 #include "models/entry/entry.h"
 #include "models/import/importhistory.h"
+#include "models/store/entrystore.h"
 #include "sync/internal/filesystem.h"
 
 #include <DaybookSync/AccountManager>
@@ -83,10 +85,10 @@ public:
             return std::ranges::count(all, account.serverAccountId, &Version2Account::id) > 0;
         });
 
+        TRY(readLocalDeletions());
         QList<Version2Account> sources = all;
         sources.removeIf([this](const Version2Account &source) {
-            return source.isRemoved ||
-                   (!m_isFirst && conversionState(m_paths, convertedStampKey(source)) == source.changeStamp);
+            return source.isRemoved || (isConverted(source) && !mayHaveLocalDeletions(source));
         });
         TRY(forEachOldAccount(sources, progress, std::bind_front(&FolderUpgrade::upgradeAccount, this)));
         if (m_isFirst &&
@@ -117,6 +119,14 @@ private:
                    m_file.convert(source, partOf(progress, 0, readingShare), addDigest));
         carried.account.signedIn &= m_keepsSignIn;
         carried.isBackup = false; // The user may have put a backup in place of the database.
+        const auto deletions =
+            mayHaveLocalDeletions(source) ? followLocalDeletions(carried) : QList<CarriedRecord>();
+        if (isConverted(source)) {
+            carried.account.signedIn = false;
+            if (!deletions.isEmpty())
+                TRY(carryAccount(m_target, {carried.account, deletions}, {}));
+            return {};
+        }
         TRY(followEarlierMove(source, carried));
         TRY_ASSIGN(const AccountId id,
                    carryAccount(m_target, std::move(carried), partOf(progress, readingShare, 1)));
@@ -157,6 +167,45 @@ private:
         return {};
     }
 
+    bool isConverted(const Version2Account &source) const
+    {
+        return !m_isFirst && conversionState(m_paths, convertedStampKey(source)) == source.changeStamp;
+    }
+
+    Result<void> readLocalDeletions()
+    {
+        TRY_ASSIGN(const Account localOnly, AccountManager(m_target).localOnly());
+        TRY_ASSIGN(const auto store, RecordStore::open(m_target.withAccount(localOnly.id)));
+        TRY_ASSIGN(const auto deleted, store->deletedRecords(entryCollection().name));
+        for (const DeletedRecord &record : deleted)
+            m_localDeletions += record.id;
+        return {};
+    }
+
+    /// Version 3.0 could convert an account into the local-only account.
+    bool mayHaveLocalDeletions(const Version2Account &source) const
+    {
+        return !m_localDeletions.isEmpty() && !source.owner.isLocalOnly() &&
+               std::ranges::count(m_earlierAccounts, source.id, &Account::serverAccountId) == 0;
+    }
+
+    /// Deletes the entries whose local copies the user has deleted, and returns those that the server has.
+    /// They become conflicts, because the user may have meant only the copy.
+    QList<CarriedRecord> followLocalDeletions(CarriedAccount &carried) const
+    {
+        QList<CarriedRecord> conflicts;
+        for (CarriedRecord &record : carried.records) {
+            if (!record.local || !m_localDeletions.contains(record.id))
+                continue;
+            record.local.reset();
+            record.relation = CarriedRecord::Relation::Conflict;
+            if (record.server)
+                conflicts.append(
+                    {record.collection, record.id, {}, record.server, record.relation, record.version});
+        }
+        return conflicts;
+    }
+
     static void removeEntries(CarriedAccount &carried, const QSet<RecordId> &ids)
     {
         carried.records.removeIf([&ids](const CarriedRecord &record) { return ids.contains(record.id); });
@@ -170,6 +219,7 @@ private:
     const Version2File &m_file;
     DatabaseHandle m_target = m_paths.database();
     QList<Account> m_earlierAccounts; ///< those that the database had before this run
+    QSet<RecordId> m_localDeletions;  ///< the entries that the local-only account had deleted before this run
     bool m_isFirst = false;           ///< the data folder has no current database
     bool m_keepsSignIn = false;       ///< no user has signed in to another account with a later version
 };
@@ -213,16 +263,19 @@ bool isCurrentAccountInUse(const ProfilePaths &paths)
     return count && *count > 0;
 }
 
-Result<void> convertOldFile(const QString &path, const QString &databasePath, const DatabaseHandle &target,
+Result<void> convertOldFile(const QString &path, const DatabaseHandle &account, const DatabaseHandle &target,
                             const Progress &progress, std::optional<qint64> accountKey)
 {
-    TRY_ASSIGN(const auto file, Version2File::open(path, databasePath));
+    TRY_ASSIGN(const auto file, Version2File::open(path, account.path));
+    TRY_ASSIGN(const auto store, EntryStore::open(account));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(auto sources, file->accounts());
     if (accountKey)
         sources.removeIf([&accountKey](const Version2Account &source) { return source.key != accountKey; });
     return forEachOldAccount(
         sources, progress, [&](const Version2Account &source, const Progress &part) -> Result<void> {
             TRY_ASSIGN(CarriedAccount carried, file->convert(source, partOf(part, 0, readingShare)));
+            KnownDefinitions(trackers).complete(carried.records);
             carried.isBackup |= accountKey.has_value();
             TRY(carryAccount(target, std::move(carried), partOf(part, readingShare, 1)));
             return {};

@@ -25,9 +25,9 @@ Result<void> upgradeDataFolder(const ProfilePaths &paths, const Progress &progre
 /// Returns true if the current account has records, so that it can be used although the upgrade has failed.
 bool isCurrentAccountInUse(const ProfilePaths &paths);
 
-/// Converts the old database or backup at \p path to the new file of \p target. The temporary files are next
-/// to \p databasePath. If \p accountKey is set, the result is a backup of that Version2Account.
-Result<void> convertOldFile(const QString &path, const QString &databasePath, const DatabaseHandle &target,
+/// Converts the old database or backup at \p path to the new file of \p target. The result is meant for a
+/// restore into \p account. If \p accountKey is set, the result is a backup of that Version2Account.
+Result<void> convertOldFile(const QString &path, const DatabaseHandle &account, const DatabaseHandle &target,
                             const Progress &progress, std::optional<qint64> accountKey = {});
 
 /// Prepares the transfer of the upgraded account \p source to \p target, its successor on a new server. If

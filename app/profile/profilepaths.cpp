@@ -1,5 +1,6 @@
 #include "app/profile/profilepaths.h"
 
+#include "models/conversion/unsentchanges.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/filesystem.h"
 
@@ -33,7 +34,7 @@ QString ProfilePaths::databasePath() const { return m_path + u"/daybook3.sqlite"
 
 DatabaseHandle ProfilePaths::database(AccountId account) const
 {
-    return {databasePath(), daybookSchema(), account};
+    return {databasePath(), {daybookSchema().collections, reviseUnsentEntries}, account};
 }
 
 QString ProfilePaths::settingsPath() const { return m_path + u"/settings.ini"_s; }

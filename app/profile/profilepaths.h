@@ -20,7 +20,7 @@ public:
 
     const QString &path() const { return m_path; }
     QString databasePath() const;
-    DatabaseHandle database(AccountId account = {}) const; ///< has the schema daybookSchema()
+    DatabaseHandle database(AccountId account = {}) const; ///< has the collections of daybookSchema()
     QString settingsPath() const;                          ///< the file used by Preferences
     QString certificatesPath() const;                      ///< the file used by TrustedCertificates
     QString draftsPath(AccountId account) const;           ///< the folder used by JournalDrafts

@@ -105,7 +105,7 @@ Result<RestoreReport> restoreOldFile(const DatabaseHandle &database, const Resto
     TRY_ASSIGN(const auto scratch, createScratchFolder(database.path));
     RestoreRequest converted = request;
     converted.path = scratch->filePath(u"converted"_s);
-    TRY(convertOldFile(request.path, database.path, {converted.path, database.schema}, progress, accountKey));
+    TRY(convertOldFile(request.path, database, {converted.path, database.schema}, progress, accountKey));
     const auto report = restoreCurrentFile(database, converted, progress);
     if (report)
         return report;

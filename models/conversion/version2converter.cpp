@@ -90,6 +90,8 @@ Version2Tracker Version2Converter::tracker(const QString &key) const
     return defined != m_local.trackers.cend() ? *defined : Version2Tracker(Fields{{u"key"_s, key}});
 }
 
+bool Version2Converter::hasRules() const { return std::ranges::any_of(m_definitions, isVersion2Rule); }
+
 Result<CarriedRecord> Version2Converter::convert(CarriedRecord record)
 {
     if (record.collection == "profiles"_L1) {

@@ -26,6 +26,7 @@ public:
     void useTracker(const QString &key, const Version2Tracker &tracker);
     /// Returns the definition that the local entries of \p key have.
     Version2Tracker tracker(const QString &key) const;
+    bool hasRules() const;
 
     /// Converts \p record, which is not a definition. It keeps its version. Only an entry that a rule has
     /// created gets another id. Fails if an entry is damaged.

@@ -40,10 +40,11 @@ enum Version2Flag { TombstoneFlag = 1, CreatedHereFlag = 2 };
 ///
 /// A record is in conflict if an operation has met a conflict (state 4), or would meet one because it is not
 /// based on the server state. That includes a creation (type 1) of a record that the server has. If a single
-/// creation was sent, any state on the server descends from it.
+/// creation was sent, or comes from a rule or an import, any state on the server counts as newer.
 constexpr QLatin1StringView selectRecordsSql(
     "SELECT local_id, version, server_serial, deleted, server_deleted, "
-    "(SELECT iif(r.version ISNULL, count(*) = 1 AND max(attempt_count) > 0, 2 * max(state = 4 "
+    "(SELECT iif(r.version ISNULL, count(*) = 1 AND max(attempt_count > 0 OR CAST(base_json AS TEXT) IS "
+    "'{\"yields\":true}'), 2 * max(state = 4 "
     "OR operation_type = 1 OR base_version <> r.version OR last_error_code = 'LOST_BY_SERVER')) "
     "FROM offline_operations o WHERE o.account_id = r.account_id AND local_entity_id = r.local_id "
     "AND state <= 5), server_fields, extra_fields, %1 FROM %2 r WHERE account_id = ?");
@@ -151,8 +152,8 @@ Result<void> Version2File::prepareCopy() const
     const auto steps = stepsToVersion2(version.toInt());
     if (!steps)
         return fileError(
-            tr("The file %1 has a format that no release of Daybook up to 2.0 has written, and was "
-               "not modified. Open it with the version that wrote it, or move it away."));
+            tr("The file %1 is not from Daybook 0.1, 1.0 or 2.0, and was not modified. Restore it if it is a "
+               "later backup. Otherwise, open it with the version that wrote it, or move it away."));
     // Only ordinary tables are needed. Reading a view in place of a table could take forever.
     for (const QString &sql :
          {u"PRAGMA writable_schema = ON"_s,

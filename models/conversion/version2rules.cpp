@@ -52,14 +52,20 @@ RecordId Version2Rules::idOf(const QString &key)
     return RecordId(QUuid::createUuidV5(ruleNamespace, key));
 }
 
-std::optional<Occurrence> Version2Rules::occurrenceOf(const RecordId &entryId) const
+QDate Version2Rules::firstDayOf(const RecordId &entryId)
 {
-    // The id starts with the first day of the period.
     const Instant start =
         fromEpochMilliseconds(qint64(entryId.uuid().data1) * 0x10000 + entryId.uuid().data2);
     const EntryTime first = convertEntryTime({start, {}});
-    if (!entryId.isDerived() || first.time())
+    return entryId.isDerived() && !first.time() ? first.date() : QDate();
+}
+
+std::optional<Occurrence> Version2Rules::occurrenceOf(const RecordId &entryId) const
+{
+    const EntryTime first(firstDayOf(entryId));
+    if (first.date().isNull())
         return {};
+    const Instant start = encodeEntryTime(first).instant;
     for (const auto &[ruleId, key] : m_keys.asKeyValueRange()) {
         for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month}) {
             const QString content = u"%1 %2 %3"_s.arg(key, periodUnitName(unit), first.toString());

@@ -17,6 +17,9 @@ public:
     /// Returns the id of the record of the rule with \p key.
     static RecordId idOf(const QString &key);
 
+    /// Returns the first day of the period if a rule may have derived \p entryId, or a null date.
+    static QDate firstDayOf(const RecordId &entryId);
+
     /// Makes the occurrences of the rule record \p id with \p key known.
     void addRule(const RecordId &id, const QString &key) { m_keys.insert(id, key); }
 

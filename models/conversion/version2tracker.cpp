@@ -309,6 +309,19 @@ std::optional<Quantity> Version2Tracker::convertText(const TrackerField &field, 
     return value->unit.isEmpty() ? convert(field, value->number) : storedForm(field, *value);
 }
 
+EntryValues Version2Tracker::completed(EntryValues values) const
+{
+    const QString undefinedKey = u"value"_s;
+    const QString &firstKey = m_tracker.fields.first().key;
+    if (values.contains(undefinedKey) && !m_tracker.field(undefinedKey) && !values.contains(firstKey))
+        values.insert(firstKey, values.take(undefinedKey));
+    for (const auto &[key, value] : values.asKeyValueRange()) {
+        if (value.unit.isEmpty() && !storedUnit(key).isEmpty())
+            value = convert(*m_tracker.field(key), value.number);
+    }
+    return values;
+}
+
 Result<EntryFields> Version2Tracker::contentOf(const Fields &entry) const
 {
     static constexpr QLatin1StringView replacedSuffix(":replaced");

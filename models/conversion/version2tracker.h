@@ -23,6 +23,8 @@ public:
     void addSetting(const Fields &setting);
     /// Converts the values, the label and the note of \p entry. Fails if its values are damaged.
     Result<EntryFields> contentOf(const Fields &entry) const;
+    /// Converts the bare numbers in \p values, which were converted without this definition.
+    EntryValues completed(EntryValues values) const;
 
     const Tracker &tracker() const { return m_tracker; }
     /// Returns the unit of the bare numbers of the field \p key.

@@ -1,5 +1,6 @@
 #include "models/import/version2export.h"
 
+#include "models/conversion/knowndefinitions.h"
 #include "models/export/formats/csvformat.h"
 #include "models/import/parsers/jsonarraysplitter.h"
 #include "models/import/parsers/numberparser.h"
@@ -104,11 +105,12 @@ void Version2Export::add(const Table &table, const CsvRow &row, CsvExportParser 
     const auto skip = [&](SkippedRow::Reason reason) {
         m_rows.append(SkippedRow{row.line, reason, row.excerpt(table.separator)});
     };
-    if (parser.text(row, u"date"_s) == oldTimeName)
+    const auto text = [&](const QString &column) { return parser.text(row, column).trimmed(); };
+    if (text(u"date"_s) == oldTimeName)
         return skip(NotAnEntry);
     if (row.isTooWide || (row.cells.size() < table.header.size() && !table.isRagged))
         return skip(Malformed);
-    if (const QString definition = parser.text(row, u"definition"_s); !definition.isEmpty())
+    if (const QString definition = text(u"definition"_s); !definition.isEmpty())
         addDefinition(definition.toUtf8(), row.line);
     const auto time = parser.readTime(row);
     if (!time)
@@ -127,12 +129,12 @@ void Version2Export::add(const Table &table, const CsvRow &row, CsvExportParser 
             values.set(table.header[column].sliced(valuesColumnPrefix.size()), *number);
     }
     fields.set(u"values"_s, objectOf(values));
-    for (const QString &name : {u"category"_s, u"note"_s, u"label"_s})
+    fields.set(u"category"_s, text(u"category"_s));
+    for (const QString &name : {u"note"_s, u"label"_s})
         fields.set(name, parser.text(row, name));
-    m_usages[foldCase(fields.get<QString>(u"category"_s))].name = parser.text(row, u"tracker"_s);
-    addEntry(
-        {.fields = fields, .id = RecordId::fromString(parser.text(row, entryIdColumnName)), .line = row.line},
-        parser.text(row, u"change"_s), parser.text(row, u"version"_s).toLongLong());
+    m_usages[foldCase(fields.get<QString>(u"category"_s))].name = text(u"tracker"_s);
+    addEntry({.fields = fields, .id = RecordId::fromString(text(entryIdColumnName)), .line = row.line},
+             text(u"change"_s), text(u"version"_s).toLongLong());
 }
 
 void Version2Export::addDefinition(const QByteArray &json, qint64 line)
@@ -191,6 +193,8 @@ Version2Export::Content Version2Export::convert(const TrackerList &trackers) con
         }
     }
 
+    const KnownDefinitions known(trackers);
+    const bool hasRules = converter.hasRules();
     const auto convertRow = [&](ImportedEntry entry) -> ExportedRow {
         const auto record =
             converter.convert(CarriedRecord{u"entries"_s, entry.id.value_or(RecordId()), entry.fields});
@@ -203,9 +207,10 @@ Version2Export::Content Version2Export::convert(const TrackerList &trackers) con
         if (!field.isEmpty())
             return SkippedRow{entry.line, SkippedRow::Reason::InvalidValue,
                               tr("The file has no unit for “%1”, which has had several units.").arg(field)};
-        entry.fields = *fields;
+        const auto occurrence = hasRules ? std::nullopt : known.occurrenceOf(record->id, *fields);
+        entry.fields = occurrence ? withOccurrence(*fields, *occurrence) : *fields;
         if (entry.id)
-            entry.id = record->id;
+            entry.id = occurrence ? occurrence->entryId() : record->id;
         return entry;
     };
     Content content;

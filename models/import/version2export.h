@@ -39,7 +39,7 @@ private:
     void addEntry(ImportedEntry entry, const QString &change, qint64 version);
     QList<CarriedRecord> definitionsOfNewTrackers(const TrackerList &trackers) const;
 
-    /// What the entries reveal about their tracker.
+    /// Describes a tracker as its entries use it.
     struct Usage
     {
         QString key;

@@ -5202,8 +5202,8 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1 파일을 데이터 폴더로 복사할 수 없습니다. 공간을 확보한 후 다시 시도하세요.</translation>
     </message>
     <message>
-        <source>The file %1 has a format that no release of Daybook up to 2.0 has written, and was not modified. Open it with the version that wrote it, or move it away.</source>
-        <translation>%1 파일은 Daybook 2.0까지의 어떤 릴리스에서도 쓰지 않은 형식이며 변경되지 않았습니다. 파일을 만든 버전으로 열거나 다른 곳으로 옮기세요.</translation>
+        <source>The file %1 is not from Daybook 0.1, 1.0 or 2.0, and was not modified. Restore it if it is a later backup. Otherwise, open it with the version that wrote it, or move it away.</source>
+        <translation>%1 파일은 Daybook 0.1, 1.0 또는 2.0의 파일이 아니며 변경되지 않았습니다. 이후 버전의 백업이면 복원하세요. 그렇지 않으면 파일을 만든 버전으로 열거나 다른 곳으로 옮기세요.</translation>
     </message>
     <message>
         <source>The file %1 is in use. Quit the earlier version of Daybook and try again.</source>

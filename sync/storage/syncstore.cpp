@@ -314,10 +314,28 @@ Result<PullResult> SyncStore::applyChanges(const PullPosition &position, const Q
     });
     if (result) {
         failpoint(Failpoint::PullCommitted);
-        return result;
+        return result->isUpToDate && position.history.isCarried
+                   ? finishCarry(*result, position.history.repairSerial)
+                   : result;
     }
     d->changeApplier.resetScan();
     return result.error().kind == ErrorKind::Stale ? notApplied : result;
+}
+
+/// Lets the application revise the unsent changes, and then allows sending them.
+Result<PullResult> SyncStore::finishCarry(PullResult result, qint64 repairSerial)
+{
+    StoreContext &context = *d->context;
+    if (context.schema.reviseCarriedChanges) {
+        TRY_ASSIGN(const auto revised, context.schema.reviseCarriedChanges(context.handle()));
+        result.changed += revised;
+    }
+    TRY(d->write([&](Transaction &transaction) -> Result<void> {
+        TRY_ASSIGN(const HistoryPosition current, context.checkpoints.position());
+        result.isUpToDate = current.repairSerial == repairSerial; // Another process can begin a repair.
+        return result.isUpToDate ? context.checkpoints.finishRepair(transaction) : Result<void>();
+    }));
+    return result;
 }
 
 // --- Server rollback -------------------------------------------------------------------------------------

@@ -118,6 +118,8 @@ public:
     Result<bool> purge(int rows);
 
 private:
+    Result<PullResult> finishCarry(PullResult result, qint64 repairSerial);
+
     struct Private;
     explicit SyncStore(std::unique_ptr<Private> data);
 

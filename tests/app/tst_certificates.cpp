@@ -33,6 +33,7 @@ private Q_SLOTS:
     }
     void sendsNothingUntilCertificateIsTrusted_data();
     void sendsNothingUntilCertificateIsTrusted();
+    void keepsCertificateThatVersion2HasPinned();
     void authorityOutlastsRenewalForOneServer();
     void linkKeyOverridesAuthorities();
     void windowPromptsOncePerCertificate();
@@ -104,6 +105,23 @@ void TestCertificates::sendsNothingUntilCertificateIsTrusted()
     reply = sendRequest(otherServer.url(), trustedCertificates);
     QVERIFY(reply.untrustedCertificate && reply.untrustedCertificate->hasChanged);
     QVERIFY(otherServer.receivedRequests().isEmpty());
+}
+
+void TestCertificates::keepsCertificateThatVersion2HasPinned()
+{
+    const server::SelfSignedCertificate certificate;
+    const server::EchoServer server(options(certificate));
+    const QString path = m_folder.filePath(QStringLiteral("version2.ini"));
+    const auto sendWithPin = [&](const QByteArray &hash) {
+        QSettings(path, QSettings::IniFormat)
+            .setValue(server.url().authority(), QString::fromLatin1(hash.toHex()));
+        return sendRequest(server.url(), TrustedCertificates(path));
+    };
+    QVERIFY(sendWithPin(QByteArray(32, 'a')).untrustedCertificate);
+    QVERIFY(server.receivedRequests().isEmpty());
+    const QSslCertificate pinned = QSslCertificate::fromPath(certificate.certificatePath()).value(0);
+    QCOMPARE(sendWithPin(pinned.digest(QCryptographicHash::Sha256)).completion,
+             TransportReply::Completion::Complete);
 }
 
 void TestCertificates::authorityOutlastsRenewalForOneServer()

@@ -534,8 +534,8 @@ private Q_SLOTS:
             {good.chopped(4096), "damaged"},
             {patched(4096 * 11, QByteArray(4096, 'x')), "damaged"},
             {fileContents(dataPath(u"server.sqlite"_s)), "not a Daybook database"},
-            {patched(63, "\x0a"), "no release of Daybook"},
-            {patched(63, "\x7f"), "no release of Daybook"}};
+            {patched(63, "\x0a"), "not from Daybook 0.1, 1.0 or 2.0"},
+            {patched(63, "\x7f"), "not from Daybook 0.1, 1.0 or 2.0"}};
         for (const auto &[content, message] : files) {
             QVERIFY(overwriteFile(oldDatabase(laptop()), content));
             const ProcessResult result = laptop().runCli({u"convert"_s});

@@ -71,15 +71,16 @@ constexpr std::array copyStatements = {
     ("INSERT INTO accounts SELECT actor_id, account_id, username, username_key, display_name, password_hash,"
      " created_at, quota_bytes, disabled, password_changed_by FROM old_accounts"),
     "INSERT INTO account_state SELECT actor_id, last_change, lowest_version, 0 FROM old_account_state",
-    // The old tables do not show when a link was created.
+    // The old tables do not show when a link was created, so assume the default lifetimes.
     ("INSERT INTO invitations SELECT code_hash, substr(lower(hex(randomblob(16))), 1, 16), actor_id,"
-     " first_account, used, 0, expires_at FROM old_invitations"),
+     " first_account, used, expires_at - 7 * 86400000, expires_at FROM old_invitations"),
     ("INSERT INTO sessions SELECT session_id, actor_id, name, created_at, scope, time_zone, public_id,"
      " last_used_at, device_id, device_name, grants, family_hash FROM old_sessions"),
     ("INSERT INTO token_pairs SELECT session_id, number, access_hash, refresh_hash, access_expires_at,"
      " first_used_at FROM old_token_pairs"),
-    "INSERT INTO pairings SELECT code_hash, session_id, public_id, name, grants, 0, expires_at FROM "
-    "old_pairings",
+    ("INSERT INTO pairings SELECT code_hash, session_id, public_id, name, grants, expires_at - 600000, "
+     "expires_at"
+     " FROM old_pairings"),
     ("INSERT INTO webhooks SELECT webhook_id, actor_id, url, secret, status, lease, free_at, failures,"
      " created_at FROM old_webhooks"),
     ("INSERT INTO outbox SELECT event_number, webhook_id, actor_id, record_id, operation_id, event_id, "

@@ -21,9 +21,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The `repaired_serial` of a carried account. It starts a repair that compares only the assumed records.
-constexpr qint64 carriedRepairSerial = -1;
-
 /// Writes one CarriedAccount in one transaction.
 class AccountCarrier
 {
@@ -41,12 +38,16 @@ public:
     {
         const AccountId id = m_context.account.id;
         TRY_ASSIGN(m_isNew, isAccountNew());
+        TRY_ASSIGN(const HistoryPosition history, m_context.checkpoints.position());
+        m_hasSynced = !history.isCarried;
         TRY(writeRevisions());
         for (qint64 count = 0; const CarriedRecord &record : m_carried.records) {
             if (count++ % recordsPerTransaction == 0)
                 TRY(progress.report({count, double(count) / double(m_carried.records.size())}));
             TRY(m_isNew ? insertWithSerial(record) : merge(record));
         }
+        if (!m_isNew)
+            TRY(mergeDeletions());
         TRY(addLocalPeriods(m_connection, m_transaction, m_context.account, m_carried.localPeriods));
         if (m_carried.isBackup)
             TRY(execute(m_connection, u"INSERT INTO meta VALUES (?, ?)"_s, backupAccountKey, id));
@@ -162,12 +163,15 @@ private:
         const bool isOriginal = record.relation == Relation::Original;
         const bool isLocalOnly = m_context.account.isLocalOnly();
         const bool isSynced = record.local == record.server && !isLocalOnly;
-        if (isSynced && record.local && !isOriginal)
+        if (isSynced && record.local && !isOriginal && m_hasSynced)
             return {}; // The change feed delivers this state or a later one.
         TRY_ASSIGN(const auto stored, m_context.records.find(record.id));
         TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(record.id));
         if (!stored && !tombstone && !m_revisedIds.contains(record.id))
             return isOriginal && record.local ? add(record) : insert(record);
+
+        if (isSynced && record.local && stored && record.serial != CarriedRecord::assumedSerial)
+            return mergeServerState(*stored, {record.version, *record.local});
 
         const auto current = stored && !stored->deleted ? std::optional(stored->fields) : std::nullopt;
         TRY_ASSIGN(const bool isReplaced, isEarlierState(record));
@@ -187,6 +191,34 @@ private:
         return enqueueConflict({stored->collection, record.id, record.local.value_or(stored->fields),
                                 !record.local, stored->server},
                                OperationState::Pending);
+    }
+
+    Result<void> mergeServerState(Record stored, const ServerState &server)
+    {
+        if (m_hasSynced || stored.sync.state != SyncState::Synced || serverVersion(stored) >= server.version)
+            return {};
+        TRY(m_context.records.updateServerState(m_transaction, stored, server));
+        stored.server = server;
+        return m_context.applyServerState(m_transaction, stored, RevisionReason::ChangedRemotely);
+    }
+
+    /// Deletes the records of which the other database has only revisions, unless they have changed here.
+    Result<void> mergeDeletions()
+    {
+        QSet<RecordId> existing;
+        for (const CarriedRecord &record : m_carried.records) {
+            if (record.local || record.server)
+                existing += record.id;
+        }
+        for (const auto &[collection, id, revision] : m_carried.revisions) {
+            if (revision.reason != RevisionReason::Deleted || existing.contains(id))
+                continue;
+            TRY_ASSIGN(const auto stored, m_context.records.find(id));
+            const CarriedRecord deletion{.collection = collection, .id = id, .server = revision.fields};
+            if (stored && serverVersion(*stored) <= revision.version && isAncestor(stored->fields, deletion))
+                TRY(merge(deletion));
+        }
+        return {};
     }
 
     /// Returns true if the account has had the local state of \p record, so that writing it would revert a
@@ -241,6 +273,7 @@ private:
     const CarriedAccount &m_carried;
     MutationWriter m_writer;
     bool m_isNew = false;
+    bool m_hasSynced = false;       ///< since an earlier carryAccount()
     QSet<RecordId> m_revisedIds;    ///< had revisions before this transaction
     std::optional<qint64> m_serial; ///< the last value that insertWithSerial() has stored
 };

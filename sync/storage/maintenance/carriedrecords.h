@@ -72,8 +72,8 @@ struct CarriedAccount
 /// An account that is new or empty gets the complete state, and is signed in if it was and no other account
 /// is. It sends nothing until it has read the change feed, so an outdated server receives no operation.
 ///
-/// An account that is in use gets only the unsent changes that it has never had. A change that is not based
-/// on its current state becomes a conflict, or a revision in the local-only account.
+/// An account that is in use gets the changes that it has never had and will not download. A change that is
+/// not based on its current state becomes a conflict, or a revision in the local-only account.
 DAYBOOKSYNC_EXPORT Result<AccountId> carryAccount(const DatabaseHandle &database, CarriedAccount carried,
                                                   const Progress &progress);
 

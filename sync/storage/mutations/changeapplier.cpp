@@ -123,6 +123,8 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     if (isLast && history.isRepairing) {
         TRY_ASSIGN(result.isUpToDate,
                    repairMissingRecords(transaction, history.repairSerial, result.changed));
+        if (result.isUpToDate && !history.isCarried) // See SyncStore::applyChanges() for the other case.
+            TRY(m_context.checkpoints.finishRepair(transaction));
     }
     return result;
 }
@@ -363,7 +365,7 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
     return m_context.revertLocalState(transaction, last, record, RevisionReason::ChangedRemotely);
 }
 
-/// Repairs one batch of the records that the server lacks. Returns true after finishing the repair.
+/// Repairs one batch of the records that the server lacks. Returns true if none is left.
 Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint64 repairSerial,
                                                  ChangedRecords &changed)
 {
@@ -398,7 +400,6 @@ Result<bool> ChangeApplier::repairMissingRecords(Transaction &transaction, qint6
         m_scanPosition = {};
         return false;
     }
-    TRY(m_context.checkpoints.finishRepair(transaction));
     return true;
 }
 

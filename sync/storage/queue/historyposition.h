@@ -4,6 +4,10 @@
 
 namespace daybook {
 
+/// The `repaired_serial` of an account from carryAccount(). It starts a repair that compares only the assumed
+/// records.
+inline constexpr qint64 carriedRepairSerial = -1;
+
 /// The client's knowledge of the server's history at the time of a request. See "Server rollback" in
 /// queue.md.
 ///
@@ -19,6 +23,7 @@ struct HistoryPosition
     /// The number of changes that a repair has uploaded again, until the user has been notified.
     std::optional<qint64> reuploadedCount = {};
     qint64 signInNumber = 0; ///< changes whenever the account signs in
+    bool isCarried = false;  ///< the repair is the first sync after carryAccount()
 
     /// Returns the `checkpoints` that a response with the checkpoint \p current cannot have verified, because
     /// the server has started or stopped keeping a history.

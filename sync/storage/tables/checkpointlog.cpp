@@ -17,8 +17,8 @@ constexpr qsizetype checkpointsPerRepairRequest = 100;
 
 Result<HistoryPosition> readPosition(const Statement &row)
 {
-    return HistoryPosition{{},          row.number(0),         row.number(1),
-                           row.flag(2), row.optionalNumber(3), row.number(4)};
+    return HistoryPosition{
+        {}, row.number(0), row.number(1), row.flag(2), row.optionalNumber(3), row.number(4), row.flag(5)};
 }
 
 } // namespace
@@ -27,11 +27,13 @@ Result<HistoryPosition> CheckpointLog::position() const
 {
     // Read the serial first. If another process adds a checkpoint in between, the request carries one more
     // checkpoint than necessary. In the other order, it would lack one.
-    TRY_ASSIGN(HistoryPosition position,
-               selectOne(m_connection,
-                         u"SELECT response_serial, repair_serial, repair_serial > repaired_serial, "
-                         "reuploaded_count, sign_in_number FROM accounts WHERE account_id = ?"_s,
-                         readPosition, m_account));
+    TRY_ASSIGN(
+        HistoryPosition position,
+        selectOne(
+            m_connection,
+            u"SELECT response_serial, repair_serial, repair_serial > repaired_serial, "
+            "reuploaded_count, sign_in_number, repaired_serial = ? FROM accounts WHERE account_id = ?"_s,
+            readPosition, carriedRepairSerial, m_account));
     Statement row(m_connection, u"SELECT serial, covered_serial, change_number, tag FROM server_checkpoints "
                                 "WHERE account_id = ? AND lost = 0 ORDER BY serial DESC"_s);
     row.bind(m_account);

@@ -16,15 +16,20 @@ def entries(sandbox, device):
     return sandbox.cli(device, "list --all")["entries"]
 
 
-def run(sandbox, device, lines):
-    """Runs each line on `device`, and returns the last result. `@NOTE` or `@NOTE:DATE` is the id of an entry."""
-    def entry_id(note, _, day):
-        return next(entry["clientEntryId"] for entry in entries(sandbox, device)
-                    if entry.get("note") == note and entry.get("date", entry.get("recordedAt")).startswith(day))
+def entry_id(sandbox, device, word):
+    """Returns the id of the entry that `@NOTE` or `@NOTE:DATE` names. Returns any other `word` unchanged."""
+    if not word.startswith("@"):
+        return word
+    note, _, day = word[1:].partition(":")
+    return next(entry["clientEntryId"] for entry in entries(sandbox, device)
+                if entry.get("note") == note and entry.get("date", entry.get("recordedAt")).startswith(day))
 
+
+def run(sandbox, device, lines):
+    """Runs each line on `device`, and returns the last result. See entry_id() for the words with `@`."""
     result = None
     for line in lines.strip().splitlines():
-        words = [entry_id(*word[1:].partition(":")) if word.startswith("@") else word for word in shlex.split(line)]
+        words = [entry_id(sandbox, device, word) for word in shlex.split(line)]
         result = sandbox.cli(device, shlex.join(words), statuses=(0, 3, 4) if words[0] == "sync" else (0,))
     return result
 
@@ -60,10 +65,9 @@ def use_version2(sandbox, database):
         add 80 --tracker Weight --at 2026-03-01 --note weight
         add 33 --tracker Waist --at 2026-03-01 --note corrected-unit
         add 1 --tracker Walk --at 2026-03-02 --note walk
-        add 5 --tracker Typo --at 2026-03-01 --note last-of-category
         tracker skip Walk 2026-03-04
         recurring add Expenses 900 --on 1 --from 2026-01-01 --note Rent --yes
-        recurring add Expenses 20 --on 25 --from 2026-03-01 --note Removed
+        recurring add Expenses 20 --on 25 --from 2026-03-01 --note Phone
         import {SCALE} --tracker Scale --dates day-first --accept""")
     notes = "edited deleted conflict deleted-here deleted-there stale stale-deleted both-edited lost-update revised"
     for note in notes.split():
@@ -72,9 +76,10 @@ def use_version2(sandbox, database):
 
     session = sandbox.send("POST", "/v1/sessions", {"Content-Type": "application/json"},
                            json.dumps({"username": "ana", "password": "a long password"}))["body"]
-    weight = next(tracker for tracker in run(sandbox, "laptop", "tracker list")["trackers"] if tracker["name"] == "Weight")
+    trackers = {tracker["name"]: tracker for tracker in run(sandbox, "laptop", "tracker list")["trackers"]}
+    weight = trackers["Weight"]
     state = {"accountId": session["account"]["accountId"], "session": session["accessToken"],
-             "trackerKey": weight["key"], "fieldKey": weight["fields"][0]["key"],
+             "trackerKey": weight["key"], "fieldKey": weight["fields"][0]["key"], "otherKey": trackers["Waist"]["key"],
              "sensor": run(sandbox, "laptop", "token create Scale --scope add")["token"]}
     code = post(sandbox, "/v1/pairings", state["session"], "pairing",
                 {"name": "Phone", "grants": [f"tracker:{weight['key']}"]}, state["accountId"])["body"]["code"]
@@ -103,7 +108,6 @@ def use_version2(sandbox, database):
         edit @deleted-there --value 2
         edit @stale --value 2
         delete @stale-deleted
-        delete @last-of-category
         delete @Rent:2026-02
         tracker edit Weight --goal '' --field Weight:lb
         tracker edit Waist --field Waist:in --correct-unit

@@ -120,7 +120,8 @@ class TransferTest(PhoneTestCase):
         old_session = {'accountId': session['accountId'], 'username': 'ann', 'token': session['token'], 'trackers': [tracker]}
         body = {'id': '0b0e7c0a-5d0f-4c53-9a43-3f2f4e6a7b11', 'tracker': key, 'recordedAt': '2026-01-02T08:00:00.000+01:00',
                 'values': [{'field': 'weight', 'number': 71, 'unit': 'kg', 'scale': 0}]}
-        entry = {'accountId': session['accountId'], 'tracker': tracker, 'body': body, 'key': 'key', 'state': 'pending', 'savedAt': 1}
+        entry = {'accountId': session['accountId'], 'tracker': tracker, 'body': body, 'key': 'key', 'state': 'pending',
+                 'savedAt': 1}
         self.phone.driver.get(self.server.url + '/phone/style.css')  # The same origin, without the page's scripts.
         self.phone.evaluate(f'''new Promise(resolve => {{
             const name = `daybook ${{new URL(".", location).pathname}}`;
