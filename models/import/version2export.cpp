@@ -165,13 +165,26 @@ void Version2Export::addEntry(ImportedEntry entry, const QString &change, qint64
     m_rows.append(entry);
 }
 
+/// Returns the tracker among \p trackers that takes the entries of \p usage if the file has no definition.
+std::optional<Tracker> Version2Export::assumedTracker(const Usage &usage, const TrackerList &trackers)
+{
+    if (const Tracker converted = trackers.forId(Version2Tracker::idOf(usage.key)); converted.stored.record)
+        return converted;
+    // A CSV export of 0.1 has created its trackers by name. Without a unit, a number keeps its meaning there.
+    const QList<Tracker> namesakes = trackers.named(usage.key);
+    if (namesakes.size() != 1 || !usage.valueKeys.isEmpty())
+        return {};
+    const Tracker &namesake = namesakes.first();
+    const bool isPlain = namesake.fields.size() == 1 && namesake.fields.first().displayUnit().isEmpty();
+    return isPlain && !namesake.isMerged() ? std::optional(namesake) : std::nullopt;
+}
+
 /// Describes the trackers that neither the file nor the account defines.
 QList<CarriedRecord> Version2Export::definitionsOfNewTrackers(const TrackerList &trackers) const
 {
     QList<CarriedRecord> definitions;
     for (const auto &[folded, usage] : m_usages.asKeyValueRange()) {
-        if (!m_definedKeys.contains(folded) &&
-            !trackers.forId(Version2Tracker::idOf(usage.key)).stored.record)
+        if (!m_definedKeys.contains(folded) && !assumedTracker(usage, trackers))
             definitions.append({u"trackers"_s,
                                 {},
                                 Fields{{u"key"_s, usage.key},
@@ -186,10 +199,10 @@ Version2Export::Content Version2Export::convert(const TrackerList &trackers) con
     Version2Converter converter(m_definitions + definitionsOfNewTrackers(trackers));
     QHash<RecordId, Tracker> assumedTrackers;
     for (const auto &[folded, usage] : m_usages.asKeyValueRange()) {
-        const Tracker existing = trackers.forId(Version2Tracker::idOf(usage.key));
-        if (!m_definedKeys.contains(folded) && existing.stored.record) {
-            assumedTrackers.insert(existing.id, existing);
-            converter.useTracker(usage.key, Version2Tracker::fromConverted(existing));
+        const auto existing = assumedTracker(usage, trackers);
+        if (existing && !m_definedKeys.contains(folded)) {
+            assumedTrackers.insert(existing->id, *existing);
+            converter.useTracker(usage.key, Version2Tracker::fromConverted(*existing));
         }
     }
 

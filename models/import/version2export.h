@@ -35,10 +35,6 @@ public:
     Content convert(const TrackerList &trackers) const;
 
 private:
-    void addDefinition(const QByteArray &json, qint64 line);
-    void addEntry(ImportedEntry entry, const QString &change, qint64 version);
-    QList<CarriedRecord> definitionsOfNewTrackers(const TrackerList &trackers) const;
-
     /// Describes a tracker as its entries use it.
     struct Usage
     {
@@ -46,6 +42,11 @@ private:
         QString name;
         QStringList valueKeys; ///< of the further values
     };
+
+    void addDefinition(const QByteArray &json, qint64 line);
+    void addEntry(ImportedEntry entry, const QString &change, qint64 version);
+    static std::optional<Tracker> assumedTracker(const Usage &usage, const TrackerList &trackers);
+    QList<CarriedRecord> definitionsOfNewTrackers(const TrackerList &trackers) const;
 
     QList<CarriedRecord> m_definitions;
     QList<ExportedRow> m_rows;     ///< the entries have their old fields
