@@ -146,7 +146,7 @@ Result<void> ManagedCopies::runExclusively(const std::function<Result<void>()> &
 
 void ManagedCopies::removePartialCopies() const
 {
-    const QString partial = uR"(\.partial-\w{6})"_s;
+    const QString partial = uR"(\.partial-\w{6}(?:-journal)?)"_s;
     // A restore works next to the target of a symbolic link. It cannot be running while the database is open.
     const QFileInfo database(resolvedPath(m_databaseLocation));
     const QStringList paths =

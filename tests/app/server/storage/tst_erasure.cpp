@@ -164,7 +164,8 @@ private:
             QVERIFY(copyTo(pathOf(name)));
         for (const char *name :
              {"snapshots/server-2026-01-13.sqlite.partial-AbCdEf/server.sqlite",
-              "server.sqlite.partial-AbCdEf/server.sqlite", "server.sqlite.before-schema-11.partial-AbCdEf"})
+              "server.sqlite.partial-AbCdEf/server.sqlite", "server.sqlite.before-schema-11.partial-AbCdEf",
+              "server.sqlite.before-schema-11.partial-AbCdEf-journal"})
             QVERIFY(copyTo(pathOf(name)));
         for (const QLatin1StringView suffix : {""_L1, "-wal"_L1})
             QCOMPARE(QProcess::execute(
