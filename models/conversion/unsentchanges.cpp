@@ -110,7 +110,7 @@ private:
         });
     }
 
-    /// Returns true if the rule that has created \p entry by itself would not do so any more. If its period
+    /// Returns true if the rule that has created \p entry by itself would no longer do so. If its period
     /// is still scheduled, it becomes due.
     bool isWithdrawn(const Record &record, const EntryFields &entry) const
     {
