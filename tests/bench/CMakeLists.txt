@@ -30,7 +30,8 @@ add_executable(daybook-bench
   statisticsbenchmark.cpp
   storesetup.cpp storesetup.h
   syncrunner.cpp syncrunner.h
-  testbed.cpp testbed.h)
+  testbed.cpp testbed.h
+  upgradebenchmark.cpp)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_entrystore daybook_client daybook_programs daybook_server_core
   daybook_server_http daybook_server_process Qt6::Network SQLite3::SQLite3)
 target_compile_definitions(daybook-bench PRIVATE DAYBOOK_PGBENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/operation.pgbench")
@@ -53,3 +54,4 @@ add_executable(daybook-bench-stalls
 target_link_libraries(daybook-bench-stalls PRIVATE daybook_application)
 add_dependencies(daybook-bench
   daybook-bench-launch daybook-bench-select daybook-bench-stalls daybook-bench-window daybook daybook-cli daybook-server)
+target_compile_definitions(daybook-bench PRIVATE DAYBOOK_VERSION2_DATA="${PROJECT_SOURCE_DIR}/tests/compatibility/data")

@@ -59,6 +59,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         {"P12", measureSearch},
         {"P12", measureStatistics},
         {"P13", measureCommands},
+        {"P14", measureUpgrade},
         {"L1", measureClientLatencies},
         {"L2", measureServerLatencies},
         {"L3", measureSlowLink},
