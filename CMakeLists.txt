@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4) # Debian 12 has 3.25; see "Building" in resources/docs/contributing.md.
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR) # Cache variables would also change a project that embeds Daybook.
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo, MinSizeRel or Quick")
   option(CMAKE_UNITY_BUILD "Compile several source files as one translation unit" ON)
@@ -13,9 +13,10 @@ else()
 endif()
 project(daybook VERSION 3.0.0 LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # Daybook has no C++ modules, and the scan would turn off unity builds.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc reads no generated files.
 
 option(DAYBOOK_LIBRARY_ONLY "Build only the DaybookSync library; its Widgets module is optional" ${is_embedded})

@@ -42,7 +42,7 @@ bool isCanonical(const JsonValue &value) // NOLINT(misc-no-recursion): see canon
 {
     if (const auto *number = std::get_if<JsonNumber>(&value.content)) {
         const std::string &text = number->text;
-        const bool hasTrailingZero = text.ends_with('0') && text.find('.') != std::string::npos;
+        const bool hasTrailingZero = text.ends_with('0') && text.contains('.');
         return !hasTrailingZero && text != "-0" && text.find_first_of("eE") == std::string::npos;
     }
     if (const auto *array = std::get_if<JsonArray>(&value.content))
