@@ -1,5 +1,7 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 find_package(rapidcheck REQUIRED)
+# Its headers use std::aligned_storage, which C++23 deprecates. Only Clang reports that in a system header.
+target_compile_options(rapidcheck INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8) # Its QTRY macros convert the timeout from long to int.
   set_property(TARGET Qt6::Test APPEND PROPERTY INTERFACE_COMPILE_OPTIONS -Wno-conversion)
 endif()

@@ -11,6 +11,9 @@ if(MSVC)
 endif()
 
 target_compile_options(daybook_options INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wnon-virtual-dtor)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
+  target_compile_options(daybook_options INTERFACE -Wno-c2y-extensions) # TRY needs __COUNTER__, which all compilers have.
+endif()
 if(NOT CMAKE_UNITY_BUILD)
   target_compile_options(daybook_options INTERFACE -Wshadow)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
