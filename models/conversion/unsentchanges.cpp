@@ -83,7 +83,9 @@ private:
         if (before.trackerId != current.trackerId || after.trackerId != current.trackerId)
             return merged;
         merged.values = current.values;
-        for (const QStringList keys = before.values.keys() + after.values.keys(); const QString &key : keys) {
+        QStringList keys = before.values.keys();
+        keys.append(after.values.keys());
+        for (const QString &key : std::as_const(keys)) {
             if (before.value(key) != after.value(key))
                 merged.setValue(key, after.value(key));
         }

@@ -4,6 +4,7 @@
 #include "models/export/formats/csvformat.h"
 #include "models/import/parsers/jsonarraysplitter.h"
 #include "models/import/parsers/numberparser.h"
+#include "models/import/parsers/vocabulary.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/textsearch.h"
 

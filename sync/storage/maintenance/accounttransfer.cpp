@@ -2,6 +2,7 @@
 
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/storage/mutations/rollbackrepair.h"
+#include "sync/storage/queue/coalescing.h"
 #include "sync/storage/queue/payload.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"

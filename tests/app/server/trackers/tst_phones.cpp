@@ -1,5 +1,6 @@
 #include "app/server/trackers/daybookendpoints.h"
 #include "models/calendar/accountsettings.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
