@@ -170,6 +170,7 @@ target_link_libraries(daybook_conversion PUBLIC daybook_tracker PRIVATE daybook_
 # Reads the client databases of those versions.
 add_library(daybook_oldfiles STATIC
   conversion/earlierschemas.cpp conversion/earlierschemas.h
+  conversion/exportcopies.cpp conversion/exportcopies.h
   conversion/unsentchanges.cpp conversion/unsentchanges.h
   conversion/version2file.cpp conversion/version2file.h)
 target_link_libraries(daybook_oldfiles PUBLIC daybook_conversion daybook_entrystore Qt6::Sql PRIVATE daybook_protocol)

@@ -6,6 +6,7 @@
 #include "app/profile/journaldrafts.h"
 #include "app/profile/oldfiles.h"
 #include "app/profile/profilepaths.h"
+#include "models/conversion/exportcopies.h"
 #include "models/export/exporter.h"
 #include "models/import/importhistory.h"
 #include "models/store/entrystore.h"
@@ -179,6 +180,10 @@ Result<LocalMove> moveLocalEntries(const ProfilePaths &paths, AccountId id, cons
         TRY_ASSIGN(const qint64 moved,
                    AccountManager::transferRecords(paths.database(id), source, totalProgress));
         count += moved;
+        if (source != localOnly.id) {
+            TRY_ASSIGN(const qint64 removedCount, removeCopiesOfConvertedEntries(*account, {}));
+            copyCount += removedCount;
+        }
     }
     // The account needs its copies until it has all originals.
     TRY_ASSIGN(const qint64 remainingCount, accounts.recordCount(localOnly.id));

@@ -2,6 +2,7 @@
 
 #include "app/profile/oldfiles.h"
 #include "models/calendar/accountsettings.h"
+#include "models/conversion/exportcopies.h"
 #include "models/conversion/knowndefinitions.h"
 #include "models/conversion/version2file.h"
 #include "models/entry/entry.h"
@@ -132,6 +133,10 @@ private:
                    carryAccount(m_target, std::move(carried), partOf(progress, readingShare, 1)));
         if (m_isFirst || conversionState(m_paths, convertedStampKey(source)).isEmpty())
             TRY(ImportHistory(m_paths.database(id)).addJournal(journal, digests));
+        if (!m_isFirst) {
+            TRY_ASSIGN(const auto store, EntryStore::open(m_target.withAccount(id)));
+            TRY(removeCopiesOfConvertedEntries(*store, {.shouldCancel = progress.shouldCancel}));
+        }
 
         // The user has followed the notes of 3.0, but has not converted this computer.
         AccountManager accounts(m_target);

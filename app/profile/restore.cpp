@@ -2,6 +2,7 @@
 
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
+#include "models/conversion/exportcopies.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/trackerrecord.h"
 
@@ -107,6 +108,10 @@ Result<RestoreReport> restoreOldFile(const DatabaseHandle &database, const Resto
     converted.path = scratch->filePath(u"converted"_s);
     TRY(convertOldFile(request.path, database, {converted.path, database.schema}, progress, accountKey));
     const auto report = restoreCurrentFile(database, converted, progress);
+    if (report && !request.isPreview) {
+        TRY_ASSIGN(const auto store, EntryStore::open(database));
+        TRY(removeCopiesOfConvertedEntries(*store, {.shouldCancel = progress.shouldCancel}));
+    }
     if (report)
         return report;
     Error error = report.error();

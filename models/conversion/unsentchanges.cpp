@@ -1,5 +1,6 @@
 #include "models/conversion/unsentchanges.h"
 
+#include "models/conversion/exportcopies.h"
 #include "models/conversion/knowndefinitions.h"
 #include "models/store/entrystore.h"
 
@@ -144,6 +145,7 @@ Result<QList<RecordId>> reviseUnsentEntries(const DatabaseHandle &database)
     QObject::connect(store.get(), &RecordStore::recordsChanged, store.get(),
                      [&changed](const QList<RecordId> &ids) { changed += ids; });
     TRY(UnsentEntries(*store).revise());
+    TRY(removeCopiesOfConvertedEntries(*store, {}));
     return changed;
 }
 

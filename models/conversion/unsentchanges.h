@@ -6,7 +6,8 @@
 namespace daybook {
 
 /// Converts the unsent entries of an upgraded account again, now that it has the trackers and rules of the
-/// server; see KnownDefinitions and Schema::reviseCarriedChanges.
+/// server; see KnownDefinitions and Schema::reviseCarriedChanges. Also calls
+/// removeCopiesOfConvertedEntries().
 Result<QList<RecordId>> reviseUnsentEntries(const DatabaseHandle &database);
 
 } // namespace daybook
