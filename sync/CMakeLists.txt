@@ -44,6 +44,7 @@ add_library(daybook_core STATIC
   record/record.cpp record/record.h
   record/recordchange.h
   record/recordsource.h
+  record/reference.cpp record/reference.h
   record/schema.cpp record/schema.h
   record/syncstate.cpp record/syncstate.h
   record/history/conflict.cpp record/history/conflict.h
@@ -111,7 +112,9 @@ add_library(daybook_store STATIC
   storage/mutations/mutationwriter.cpp storage/mutations/mutationwriter.h
   storage/mutations/operationleases.cpp storage/mutations/operationleases.h
   storage/mutations/reconciler.cpp storage/mutations/reconciler.h
+  storage/mutations/referencecheck.cpp storage/mutations/referencecheck.h
   storage/mutations/rollbackrepair.cpp storage/mutations/rollbackrepair.h
+  storage/mutations/sendorder.cpp storage/mutations/sendorder.h
   storage/mutations/undowriter.cpp storage/mutations/undowriter.h
   storage/queue/acknowledgmentgroup.cpp storage/queue/acknowledgmentgroup.h
   storage/queue/attemptlog.cpp storage/queue/attemptlog.h
@@ -127,8 +130,10 @@ add_library(daybook_store STATIC
   storage/queue/queuemetrics.cpp storage/queue/queuemetrics.h
   storage/queue/queuewatcher.cpp storage/queue/queuewatcher.h
   storage/queue/statesql.h
+  storage/queue/waitingoperations.cpp storage/queue/waitingoperations.h
   storage/schema/collectionlayout.cpp storage/schema/collectionlayout.h
   storage/schema/collectiontable.cpp storage/schema/collectiontable.h
+  storage/schema/descriptorchanges.cpp storage/schema/descriptorchanges.h
   storage/schema/migrator.cpp storage/schema/migrator.h
   storage/snapshots/recordinventory.cpp storage/snapshots/recordinventory.h
   storage/snapshots/rotatingfolder.cpp storage/snapshots/rotatingfolder.h
@@ -147,6 +152,7 @@ add_library(daybook_store STATIC
   storage/tables/opendatabase.cpp storage/tables/opendatabase.h
   storage/tables/pulltypes.h
   storage/tables/recordtable.cpp storage/tables/recordtable.h
+  storage/tables/referencereader.cpp storage/tables/referencereader.h
   storage/tables/revisionlog.cpp storage/tables/revisionlog.h
   storage/tables/storecontext.cpp storage/tables/storecontext.h)
 target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)

@@ -47,12 +47,28 @@ void reportSignInLater(Database &database, const AccountFuture<SignInResult> &fu
     watcher->setFuture(future);
 }
 
+Result<void> reportUndo(Database &database, const Result<void> &result)
+{
+    if (!result)
+        Q_EMIT database.undoFailed(result.error());
+    return result;
+}
+
+RecordCounts recordCountsOf(const Database &database)
+{
+    const auto counts = database.isOpen() ? database.internals().store().recordCounts() : notOpenError();
+    return counts ? *counts : RecordCounts();
+}
+
 } // namespace
 
 Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<DatabaseInternals>(*this))
 {
     connect(&d->accounts(), &AccountManager::signedIn, this, &Database::signedIn);
     connect(this, &Database::accountChanged, this, &Database::undoChanged);
+    connect(this, &Database::accountChanged, this, &Database::countsChanged);
+    connect(this, &Database::recordsChanged, this, &Database::countsChanged);
+    connect(this, &Database::reloaded, this, &Database::countsChanged);
 }
 
 Database::~Database() = default;
@@ -128,9 +144,9 @@ Result<void> Database::runTransaction(const std::function<Result<void>()> &work)
     return isOpen() ? d->store().transaction(work) : notOpenError();
 }
 
-Result<void> Database::undo() { return isOpen() ? d->store().undo() : notOpenError(); }
+Result<void> Database::undo() { return reportUndo(*this, isOpen() ? d->store().undo() : notOpenError()); }
 
-Result<void> Database::redo() { return isOpen() ? d->store().redo() : notOpenError(); }
+Result<void> Database::redo() { return reportUndo(*this, isOpen() ? d->store().redo() : notOpenError()); }
 
 bool Database::canUndo() const { return isOpen() && d->store().undoState().undo; }
 
@@ -146,6 +162,8 @@ Result<void> Database::retry(const RecordId &id)
     if (!isOpen())
         return notOpenError();
     const auto stored = record(id);
+    if (stored && stored->sync.errorCode == clientcode::brokenReference)
+        return Error{ErrorKind::Stale, stored->rejectionReason, stored->sync.errorCode};
     const bool isQueued =
         stored && isUnsynced(stored->sync.state) && stored->sync.state != SyncState::NeedsAttention;
     auto retried = isQueued ? Result<void>() : d->store().retryChange(id);
@@ -195,6 +213,23 @@ QString Database::syncError() const
 }
 
 bool Database::isWorkingOffline() const { return d->isWorkingOffline(); }
+
+qint64 Database::unsyncedCount() const { return recordCountsOf(*this).notSynced; }
+
+qint64 Database::needsAttentionCount() const
+{
+    // Unlike the stored counts, a query includes the records with a broken reference.
+    qint64 total = 0;
+    for (const Schema schema = handle().schema; const Collection &collection : schema.collections) {
+        const auto found = count(Query(collection.name)
+                                     .including(Query::AllDeletions)
+                                     .whereSyncState({SyncState::NeedsAttention}));
+        total += found ? *found : 0;
+    }
+    return total;
+}
+
+qint64 Database::conflictCount() const { return recordCountsOf(*this).conflicts; }
 
 void Database::signIn(const QString &server, const QString &username, const QString &password)
 {

@@ -52,6 +52,9 @@ class DAYBOOKSYNC_EXPORT Database final : public QObject
     Q_PROPERTY(bool online READ isOnline NOTIFY statusChanged)
     Q_PROPERTY(bool syncing READ isSyncing NOTIFY statusChanged)
     Q_PROPERTY(QString syncError READ syncError NOTIFY statusChanged)
+    Q_PROPERTY(qint64 unsyncedCount READ unsyncedCount NOTIFY countsChanged)
+    Q_PROPERTY(qint64 needsAttentionCount READ needsAttentionCount NOTIFY countsChanged)
+    Q_PROPERTY(qint64 conflictCount READ conflictCount NOTIFY countsChanged)
     Q_PROPERTY(bool canUndo READ canUndo NOTIFY undoChanged)
     Q_PROPERTY(bool canRedo READ canRedo NOTIFY undoChanged)
     Q_PROPERTY(bool workingOffline READ isWorkingOffline WRITE setWorkingOffline NOTIFY workingOfflineChanged)
@@ -96,7 +99,9 @@ public:
 
     /// Adds a record and returns its id. See Field for the types of \p values.
     ///
-    /// If a value is invalid or too large, or its field is not described, the error names the field.
+    /// If a value is invalid or too large, or its field is not described, the error names the field. This
+    /// also applies to a reference to a missing record, and to a cycle of required references. In a
+    /// transaction(), references are checked at the end.
     Result<RecordId> create(const QString &collection, const QVariantMap &values);
     /// Adds a record with the given \p id, which other devices may use too; see RecordId::derived().
     Result<InsertOutcome> create(const QString &collection, const RecordId &id, const QVariantMap &values,
@@ -127,16 +132,16 @@ public:
         });
     }
     /// Reverts the last change that was made through this object. Later changes to other fields are kept.
-    /// Fails with Stale if another process has changed the same field.
-    Result<void> undo();
-    Result<void> redo(); ///< reverts the last undo() by the same rules
+    /// Fails with Stale if another process has changed the same field. QML receives errors from undoFailed().
+    Q_INVOKABLE daybook::Result<void> undo();
+    Q_INVOKABLE daybook::Result<void> redo(); ///< reverts the last undo() by the same rules
     bool canUndo() const;
     bool canRedo() const;
     /// Resolves the conflict of \p record in favor of \p kept. The other values are saved as a revision.
     /// Fails with Stale if the server's side has changed since \p record was read.
     Result<void> resolve(const Record &record, KeptVersion kept);
     /// Sends the unsynced change of record \p id now, even if the server has rejected it. Fails with Stale if
-    /// the record has no such change.
+    /// the record has no such change, or if a broken reference keeps the change from being sent.
     Result<void> retry(const RecordId &id);
     /// Resets record \p id to its state on the server, and saves the unsynced values as a revision. A change
     /// that may have reached the server is canceled or reverted there.
@@ -157,6 +162,13 @@ public:
     /// an empty string.
     QString syncError() const;
     bool isWorkingOffline() const;
+
+    // These functions count the records of all collections, including deletions. They return 0 after an
+    // error.
+
+    qint64 unsyncedCount() const;       ///< the records with a change that the server has not acknowledged
+    qint64 needsAttentionCount() const; ///< see SyncState::NeedsAttention
+    qint64 conflictCount() const;       ///< see SyncState::Conflict
 
     /// \internal Returns the interface that Daybook's own programs use. It can change in any release.
     DatabaseInternals &internals() const { return *d; }
@@ -216,11 +228,14 @@ Q_SIGNALS:
     /// Emitted with AccountOptions::usesOwnTokens if syncing needs an access token: after open() and
     /// signInAs(), and after the server has rejected a token with 401. Respond to \p request now or later.
     void tokenRequested(const daybook::TokenRequest &request);
-    /// Emitted after this object or syncing has changed the records \p ids or their sync state.
+    /// Emitted after this object or syncing has changed the records \p ids, their sync state or their
+    /// Record::references.
     void recordsChanged(const QList<daybook::RecordId> &ids);
     void reloaded();      ///< Emitted if any record of the current account may have changed.
     void statusChanged(); ///< Emitted if the sync status or the username may have changed.
+    void countsChanged(); ///< Emitted if unsyncedCount() or one of the other counts may have changed.
     void undoChanged();   ///< Emitted if canUndo() or canRedo() may have changed.
+    void undoFailed(const daybook::Error &error); ///< Emitted if undo() or redo() fails.
     void workingOfflineChanged(bool offline);
     /// Emitted after open() and after a change of the account if the snapshots have unsynced changes to
     /// \p count of its records that recover() could not save. The user may have discarded them after the

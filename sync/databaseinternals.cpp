@@ -50,6 +50,9 @@ public:
     Result<void> handleSignIn(const SignInResult &result);
     void finishInterruptedSignOuts();
     void reloadRecords(AttemptTrigger trigger);
+    /// Emits Database::recordsChanged() for the signal of the same name of \p source.
+    template<typename Source>
+    void forwardChanges(const Source *source);
 
     Database &q;
     Options options;
@@ -62,6 +65,17 @@ public:
     std::unique_ptr<RecordStore> store;   ///< null until the database is open
     std::unique_ptr<SyncService> service; ///< null for the local-only account
 };
+
+template<typename Source>
+void DatabaseInternals::Private::forwardChanges(const Source *source)
+{
+    connect(source, &Source::recordsChanged, &q, [this](const QList<RecordId> &ids) {
+        const auto affected = store->withReferrers(ids);
+        Q_EMIT q.recordsChanged(affected ? *affected : ids);
+        if (!affected)
+            Q_EMIT q.reloaded();
+    });
+}
 
 Result<void> DatabaseInternals::Private::openCurrent(PreviousSession previousSession)
 {
@@ -82,7 +96,7 @@ Result<void> DatabaseInternals::Private::switchTo(const Account &account, Previo
     const auto previousStore = std::exchange(store, std::move(nextStore));
     if (previousStore)
         previousStore->disconnect(&q);
-    connect(store.get(), &RecordStore::recordsChanged, &q, &Database::recordsChanged);
+    forwardChanges(store.get());
     connect(store.get(), &RecordStore::undoStateChanged, &q, &Database::undoChanged);
 
     if (!previous.isLocalOnly()) {
@@ -115,7 +129,7 @@ void DatabaseInternals::Private::startService()
         .transportFactory = [this] { return manager().createTransport(); },
         .usesOwnTokens = manager().options.usesOwnTokens,
     });
-    connect(service.get(), &SyncService::recordsChanged, &q, &Database::recordsChanged);
+    forwardChanges(service.get());
     connect(service.get(), &SyncService::statusChanged, &q, &Database::statusChanged);
     connect(service.get(), &SyncService::tokenRequested, &q, &Database::tokenRequested);
     connect(service.get(), &SyncService::idle, &q, &Database::idle);
@@ -214,7 +228,7 @@ Result<void> DatabaseInternals::openStore(const DatabaseHandle &handle)
     if (isOpen())
         return alreadyOpenError();
     TRY_ASSIGN(d->store, RecordStore::open(handle));
-    connect(d->store.get(), &RecordStore::recordsChanged, &d->q, &Database::recordsChanged);
+    d->forwardChanges(d->store.get());
     connect(d->store.get(), &RecordStore::undoStateChanged, &d->q, &Database::undoChanged);
     Q_EMIT d->q.accountChanged();
     return {};

@@ -133,6 +133,7 @@ Result<QVariant> parsedText(const Field &field, const QString &input)
     case Field::Date:
     case Field::DateTime: return parsedDate(field, text);
     case Field::TextSet: return QVariant(splitElements(text));
+    case Field::Reference: return QVariant(text);
     default: break;
     }
     const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8());

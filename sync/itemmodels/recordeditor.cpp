@@ -108,7 +108,7 @@ QVariantMap RecordEditor::values() const
     QVariantMap values;
     for (const Field &field : edited.collection.fields) {
         QVariant value = edited.value(field.name);
-        if (field.type == Field::Text)
+        if (field.type == Field::Text || field.type == Field::Reference)
             value = value.toString();
         else if (field.type == Field::Boolean)
             value = value.toBool();
@@ -133,6 +133,8 @@ QVariantMap RecordEditor::serverTexts() const
     return server && !server->deleted ? inputTexts({d->latest.collection, {}, server->fields})
                                       : QVariantMap();
 }
+
+QStringList RecordEditor::conflictingFields() const { return d->latest.conflictingFields; }
 
 QString RecordEditor::syncState() const
 {

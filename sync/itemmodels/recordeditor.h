@@ -22,6 +22,7 @@ class DAYBOOKSYNC_EXPORT RecordEditor : public QObject
     Q_PROPERTY(QVariantMap values READ values NOTIFY changed)
     Q_PROPERTY(QVariantMap texts READ texts NOTIFY changed)
     Q_PROPERTY(QVariantMap serverTexts READ serverTexts NOTIFY changed)
+    Q_PROPERTY(QStringList conflictingFields READ conflictingFields NOTIFY changed)
     Q_PROPERTY(QString syncState READ syncState NOTIFY changed)
     Q_PROPERTY(QString syncError READ syncError NOTIFY changed)
     Q_PROPERTY(bool modified READ isModified NOTIFY changed)
@@ -47,7 +48,7 @@ public:
     Record record() const;
 
     /// Returns each field as Field::toVariant() converts it, including the changes. Invalid input and absent
-    /// values are null, but an absent text is empty, and an absent Boolean is false.
+    /// values are null, but an absent text or reference is empty, and an absent Boolean is false.
     QVariantMap values() const;
     /// Returns each field as text for a line edit: the user's input if it was text, or else the exact value.
     /// Numbers and dates have the default locale, times are in ISO 8601, and commas separate a set.
@@ -55,8 +56,9 @@ public:
     /// Works like texts() for the last known server state, which is the other side of a conflict.
     /// Empty if the server does not have the record.
     QVariantMap serverTexts() const;
-    QString syncState() const; ///< like RecordModel::SyncStateRole; `unsaved` for a new record
-    QString syncError() const; ///< Record::rejectionReason
+    QStringList conflictingFields() const; ///< Record::conflictingFields
+    QString syncState() const;             ///< like RecordModel::SyncStateRole; `unsaved` for a new record
+    QString syncError() const;             ///< Record::rejectionReason
     bool isModified() const;
     /// Returns why the last action has failed. Error::detail is empty after a success.
     Error error() const;

@@ -38,6 +38,10 @@ QVariant displayedValue(const Field &field, const Record &record)
 {
     if (field.type == Field::Boolean)
         return {};
+    if (field.type == Field::Reference) {
+        const ReferencedRecord referenced = record.references.value(field.name);
+        return referenced.value(referenced.displayField);
+    }
     if (field.type == Field::TextSet)
         return record.value(field.name).toStringList().join(", "_L1);
     if (isContainerField(field))
@@ -62,9 +66,19 @@ QVariant editedValue(const Field &field, const Record &record)
 QVariant roleValue(const Field &field, const Record &record)
 {
     const QVariant value = record.value(field.name);
-    if (field.type == Field::Text)
+    if (field.type == Field::Text || field.type == Field::Reference)
         return value.toString();
     return field.type == Field::Boolean ? value.toBool() : value;
+}
+
+QVariantMap referencedValues(const Record &record)
+{
+    QVariantMap values;
+    for (const Field &field : record.collection.fields) {
+        if (field.type == Field::Reference)
+            values.insert(field.name, record.references.value(field.name).values());
+    }
+    return values;
 }
 
 } // namespace
@@ -77,6 +91,7 @@ struct RecordModel::Private
     const Field *fieldAt(const QModelIndex &index, int role) const;
     QString syncText(const Record &record) const;
     Fields initialFields() const;
+    void setDraft(const RecordId &id, const Fields &fields);
     Result<void> save(const Record &record, const Field &field, const QVariant &input);
     Result<void> submit(RecordEditor &editor, const Record &record, const Field &field);
     bool report(const Result<void> &result);
@@ -97,6 +112,9 @@ RecordModel::RecordModel(Database *database, const Query &query, QObject *parent
     : AbstractRecordModel(parent),
       d(new Private{*this, query})
 {
+    connect(this, &RecordModel::rowsInserted, this, &RecordModel::countChanged);
+    connect(this, &RecordModel::rowsRemoved, this, &RecordModel::countChanged);
+    connect(this, &RecordModel::modelReset, this, &RecordModel::countChanged);
     setDatabase(database);
 }
 
@@ -180,6 +198,9 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     case SyncTextRole: return d->syncText(*shown);
     case SyncErrorRole: return shown->rejectionReason;
     case IsDeletedRole: return shown->deleted;
+    case WaitingForRole: return shown->waitingFor;
+    case ConflictingFieldsRole: return shown->conflictingFields;
+    case ReferencesRole: return referencedValues(*shown);
     case EditorRole: return {};
     case SyncStatusRole: {
         const bool hasBadge = index.column() == syncStateColumn() && !isDraft && !isGone(*shown);
@@ -240,7 +261,10 @@ QHash<int, QByteArray> RecordModel::roleNames() const
                   {SyncTextRole, "syncText"},
                   {TextsRole, "texts"},
                   {SyncErrorRole, "syncError"},
-                  {IsDeletedRole, "isDeleted"}});
+                  {IsDeletedRole, "isDeleted"},
+                  {WaitingForRole, "waitingFor"},
+                  {ConflictingFieldsRole, "conflictingFields"},
+                  {ReferencesRole, "references"}});
     for (int column = 0; column < syncStateColumn(); ++column)
         names.insert(FirstFieldRole + column, d->collection.fields.at(column).name.toLatin1());
     return names;
@@ -276,7 +300,7 @@ bool RecordModel::insertRows(int row, int count, const QModelIndex &parent)
     RecordId id;
     for (int i = 0; i < count; ++i) {
         id = RecordId::timeOrdered(*handle.random, handle.clock->now(), id);
-        d->drafts.insert(id, {d->collection, id, d->initialFields()});
+        d->setDraft(id, d->initialFields());
         rowIds.insert(row + i, id);
     }
     setIds(rowIds);
@@ -393,6 +417,8 @@ QString RecordModel::Private::syncText(const Record &record) const
         return tr("Not saved");
     if (record.sync.errorCode == clientcode::outdated)
         return tr("Outdated");
+    if (!record.waitingFor.isEmpty())
+        return tr("Waiting for %1").arg(record.waitingFor);
     return isGone(record) ? tr("Deleted") : syncStateLabel(record.sync.state);
 }
 
@@ -406,6 +432,13 @@ Fields RecordModel::Private::initialFields() const
             fields.set(condition.field.name, condition.values.first());
     }
     return fields;
+}
+
+void RecordModel::Private::setDraft(const RecordId &id, const Fields &fields)
+{
+    Record &draft = drafts[id] = {collection, id, fields};
+    if (const auto references = openStore()->referencedRecords(draft))
+        draft.references = *references;
 }
 
 Result<void> RecordModel::Private::save(const Record &record, const Field &field, const QVariant &input)
@@ -425,7 +458,7 @@ Result<void> RecordModel::Private::save(const Record &record, const Field &field
     if (value != FieldValue())
         TRY(field.check(value));
     if (fields == initialFields() || !collection.check(fields)) {
-        drafts[record.id].fields = fields;
+        setDraft(record.id, fields);
         q.reloadRecords({record.id});
         return {};
     }
@@ -461,18 +494,23 @@ void RecordModel::Private::emitRecordChanged(int row, const Record &previous)
     for (int column = 0; column < q.syncStateColumn(); ++column) {
         const QString name = collection.fields.at(column).name;
         if (const QModelIndex cell = q.index(row, column);
-            current.fields.value(name) != previous.fields.value(name))
-            Q_EMIT q.dataChanged(
-                cell, cell,
-                {Qt::DisplayRole, Qt::EditRole, Qt::CheckStateRole, TextsRole, FirstFieldRole + column});
+            current.fields.value(name) != previous.fields.value(name)) {
+            Q_EMIT q.dataChanged(cell, cell,
+                                 {Qt::DisplayRole, Qt::EditRole, Qt::CheckStateRole, TextsRole,
+                                  ReferencesRole, FirstFieldRole + column});
+        } else if (current.references.value(name) != previous.references.value(name)) {
+            Q_EMIT q.dataChanged(cell, cell, {Qt::DisplayRole, ReferencesRole});
+        }
     }
     // A saved draft gets an account.
     if (current.sync != previous.sync || current.deleted != previous.deleted ||
-        current.account != previous.account) {
+        current.account != previous.account || current.waitingFor != previous.waitingFor ||
+        current.rejectionReason != previous.rejectionReason ||
+        current.conflictingFields != previous.conflictingFields) {
         const QModelIndex cell = q.index(row, q.syncStateColumn());
         Q_EMIT q.dataChanged(cell, cell,
                              {Qt::DisplayRole, Qt::EditRole, SyncStateRole, SyncTextRole, SyncErrorRole,
-                              IsDeletedRole, SyncStatusRole});
+                              IsDeletedRole, SyncStatusRole, WaitingForRole, ConflictingFieldsRole});
     }
 }
 

@@ -8,10 +8,10 @@ namespace daybook {
 /// A live, sortable and editable table of the records that a Query selects in the current account.
 ///
 /// There is one column for each field, in the order of Collection::fields, followed by syncStateColumn().
-/// Qt::DisplayRole has the value of Field::toVariant(), except that sets and JSON are text and a Boolean is a
-/// check box. In Qt::EditRole, numbers, dates and times are exact text that QVariant converts back, so that
-/// Qt's default editor does not round them. The model becomes empty before the account changes. See
-/// AbstractRecordModel for how rows are loaded.
+/// Qt::DisplayRole has the value of Field::toVariant(), except that sets and JSON are text, a Boolean is a
+/// check box, and a reference shows its Field::displayField. In Qt::EditRole, numbers, dates and times are
+/// exact text that QVariant converts back, so that Qt's default editor does not round them. The model becomes
+/// empty before the account changes. See AbstractRecordModel for how rows are loaded.
 ///
 /// Reading starts no edit, and dataChanged() names only the cells and roles that have changed. For text that
 /// a user types, use a RecordEditor, which detects the concurrent changes of other devices. RecordDelegate
@@ -21,10 +21,12 @@ class DAYBOOKSYNC_EXPORT RecordModel : public AbstractRecordModel
     Q_OBJECT
     Q_PROPERTY(daybook::Database *database READ database WRITE setDatabase NOTIFY databaseChanged)
     Q_PROPERTY(daybook::Query query READ query WRITE setQuery NOTIFY queryChanged)
+    Q_PROPERTY(int count READ rowCount NOTIFY countChanged)
 
 public:
     /// The roles in roleNames() have the same value in every column of a row. dataChanged() reports a field's
-    /// role and TextsRole for the column of that field, and the other roles for syncStateColumn().
+    /// role, TextsRole and ReferencesRole for the column of that field, and the other roles for
+    /// syncStateColumn().
     enum Role {
         RecordIdRole = Qt::UserRole, ///< `recordId`: the RecordId as text
         SyncStateRole,               ///< `syncState`: the name() of the SyncState, `unsaved` or `deleted`
@@ -34,8 +36,13 @@ public:
         IsDeletedRole,  ///< `isDeleted`: true for a deletion; see Query::including()
         SyncStatusRole, ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
         EditorRole,     ///< makes setData() submit a `RecordEditor *` for the cell; for delegates
-        /// `FirstFieldRole + n` has the name and the value of the field in column n. An absent text is
-        /// empty, and an absent Boolean is false.
+        WaitingForRole, ///< `waitingFor`: Record::waitingFor
+        ConflictingFieldsRole, ///< `conflictingFields`: Record::conflictingFields
+        /// `references`: the ReferencedRecord::values() of each reference field, as in
+        /// `references.site.name`. An absent reference has no values.
+        ReferencesRole,
+        /// `FirstFieldRole + n` has the name and the value of the field in column n. An absent text or
+        /// reference is empty, and an absent Boolean is false.
         FirstFieldRole,
     };
     Q_ENUM(Role)
@@ -85,6 +92,7 @@ public Q_SLOTS:
 Q_SIGNALS:
     void databaseChanged();
     void queryChanged();
+    void countChanged(); ///< Emitted if rowCount() may have changed. The count is final after loaded().
     void saveFailed(const daybook::Error &error);
 
 protected:

@@ -1,5 +1,6 @@
 #include "sync/record/field.h"
 
+#include "sync/core/ids.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/text.h"
 
@@ -54,6 +55,8 @@ QString wrongTypeDetail(const Field &field)
     case Field::Json:
         return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be a JSON array or object"))
             .arg(field.name);
+    case Field::Reference:
+        return errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 must be the id of a record")).arg(field.name);
     }
     return {};
 }
@@ -242,6 +245,21 @@ FieldValue containerValue(const QJsonValue &json)
     return JsonText{document.toJson(QJsonDocument::Compact)};
 }
 
+/// An empty text and a null id mean that the reference is absent.
+std::optional<FieldValue> referenceOfVariant(const QVariant &value)
+{
+    std::optional<RecordId> id;
+    if (value.metaType() == QMetaType::fromType<RecordId>())
+        id = value.value<RecordId>();
+    else if (value.typeId() == QMetaType::QUuid)
+        id = RecordId(value.toUuid());
+    else if (value.typeId() == QMetaType::QString)
+        id = value.toString().isEmpty() ? RecordId() : RecordId::fromString(value.toString());
+    if (!id)
+        return {};
+    return id->isNull() ? FieldValue() : id->toString();
+}
+
 /// Returns no value if \p value, which is not null, does not convert to \p type.
 std::optional<FieldValue> convertVariant(Field::Type type, const QVariant &value)
 {
@@ -289,6 +307,7 @@ std::optional<FieldValue> convertVariant(Field::Type type, const QVariant &value
         if (const QJsonValue json = jsonOfVariant(value); json.isArray() || json.isObject() || json.isNull())
             return json.isNull() ? FieldValue() : containerValue(json);
         break;
+    case Field::Reference: return referenceOfVariant(value);
     }
     return {};
 }
@@ -308,6 +327,8 @@ bool Field::accepts(const FieldValue &value) const
     case TextSet: return textsOfJson(jsonOfValue(value)).has_value();
     case Map: return jsonOfValue(value).isObject();
     case Json: return std::holds_alternative<JsonText>(value);
+    case Reference:
+        return std::holds_alternative<QString>(value) && RecordId::fromString(std::get<QString>(value));
     }
     return false;
 }
@@ -356,6 +377,7 @@ QVariant Field::toVariant(const FieldValue &value) const
     case TextSet: return textsOfJson(jsonOfValue(value)).value_or(QStringList());
     case Map: return jsonOfValue(value).toObject().toVariantMap();
     case Json: return jsonOfValue(value);
+    case Reference: return std::get<QString>(value).toLower();
     }
     return {};
 }

@@ -21,6 +21,7 @@ namespace daybook {
 /// | TextSet | QStringList, sorted and without duplicates | a QVariantList of strings |
 /// | Map | QVariantMap | QVariantHash and QJsonObject |
 /// | Json | QJsonValue | QJsonDocument, and the containers of Qt's JSON and variant types |
+/// | Reference | QString with the id | RecordId and QUuid |
 ///
 /// A null QVariant means that the field is absent. So do empty text, an empty set and an empty map.
 struct DAYBOOKSYNC_EXPORT Field
@@ -37,6 +38,9 @@ struct DAYBOOKSYNC_EXPORT Field
         TextSet = 9,  ///< additions and removals of different devices are merged
         Map = 10,     ///< at most 64 JSON values, which are merged by key
         Json = 5,     ///< an array or object, which is merged as one value
+        /// The id of a record in the collection `target`. A change is sent only after the server has that
+        /// record, and the deletion of that record follows the changes that remove such references.
+        Reference = 11,
     };
 
     static constexpr int defaultScale = 3; ///< the scale of the class Decimal
@@ -54,6 +58,10 @@ struct DAYBOOKSYNC_EXPORT Field
     /// If set, a Map of objects never loses a key. A member that an edit, an undo or the resolution of a
     /// conflict would remove stays, and gets a property of this name with the value `true`.
     QString removalMark = {};
+    QString target = {}; ///< the collection of the records to which a Reference refers
+    /// The field of `target` that views, orders and messages use for a Reference. The default is the first
+    /// Text, or else the first field.
+    QString displayField = {};
 
     /// Returns true if \p value is present and is a value of this type.
     bool accepts(const FieldValue &value) const;

@@ -101,6 +101,13 @@ Query Query::whereErrorCode(const QString &code) const
     return query;
 }
 
+Query Query::whereOrphaned() const
+{
+    Query query = *this;
+    query.d->selectsOrphans = true;
+    return query;
+}
+
 Query Query::including(Deletions deletions) const
 {
     Query query = *this;
@@ -156,6 +163,7 @@ bool Query::matches(const Record &record) const
     return record.collection.name == d->collection && conditions && isIncluded &&
            (!d->syncStates || d->syncStates->contains(state)) &&
            (!d->errorCode || *d->errorCode == record.sync.errorCode) &&
+           (!d->selectsOrphans || std::ranges::any_of(record.references, &ReferencedRecord::isMissing)) &&
            std::ranges::all_of(*conditions, std::bind_front(meetsCondition, std::cref(record))) &&
            (search.isEmpty() ||
             search.matches(d->searchedText(comparedValues(d->searchedFields(record.collection), record))));
@@ -167,8 +175,12 @@ bool Query::precedes(const Record &a, const Record &b) const
         const auto field = QueryData::findField(a.collection, order.fields.value(0));
         if (!field)
             return false;
-        const int difference = order.sortValue(field->type, comparedValues(order.fields, a))
-                                   .compare(order.sortValue(field->type, comparedValues(order.fields, b)));
+        const auto sortValue = [&](const Record &record) {
+            return order.isByReference(*field)
+                       ? SortValue::of(record.references.value(field->name))
+                       : order.sortValue(field->type, comparedValues(order.fields, record));
+        };
+        const int difference = sortValue(a).compare(sortValue(b));
         if (difference != 0)
             return order.direction == Qt::AscendingOrder ? difference < 0 : difference > 0;
     }

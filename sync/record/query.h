@@ -34,6 +34,7 @@ public:
 
     /// An absent text counts as empty, and an absent Boolean as false. Any other absent value is Equal to an
     /// invalid QVariant, and is neither less nor greater than a value. Times are compared by their instants.
+    /// A reference supports Equal, NotEqual and In.
     enum Operator {
         Equal,
         NotEqual,
@@ -78,9 +79,12 @@ public:
     [[nodiscard]] Query whereSyncState(const QList<SyncState> &states) const;
     /// Selects the records whose SyncStatus::errorCode is \p code.
     [[nodiscard]] Query whereErrorCode(const QString &code) const;
+    /// Selects the records with a reference to a record that is missing; see ReferencedRecord::isMissing.
+    [[nodiscard]] Q_INVOKABLE daybook::Query whereOrphaned() const;
     [[nodiscard]] Q_INVOKABLE daybook::Query including(daybook::Query::Deletions deletions) const;
     /// Selects the records in which each of \p words occurs in a text field, ignoring case and accents.
-    /// Replaces an earlier search. A search reads all records that meet the other conditions.
+    /// Replaces an earlier search. A reference is not a text. A search reads all records that meet the other
+    /// conditions.
     [[nodiscard]] Q_INVOKABLE daybook::Query search(const QString &words) const;
     /// Searches only the \p text that results from \p fields, for example to find a name instead of an id.
     [[nodiscard]] Query search(const QString &words, const QStringList &fields,
@@ -88,7 +92,8 @@ public:
 
     /// Orders the records that are equal in all earlier orderBy() calls by \p field.
     ///
-    /// Absent values come first in ascending order. Text is compared ignoring case and accents.
+    /// Absent values come first in ascending order. Text is compared ignoring case and accents. A
+    /// reference is ordered by its Field::displayField.
     ///
     /// SQLite provides the last order if it is by a number, date, time or Boolean. Equal
     /// records then follow the order in which this device stored them, in the same direction. With an index,

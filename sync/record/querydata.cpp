@@ -25,6 +25,8 @@ bool supportsOperator(Field::Type type, Query::Operator op)
         return type == Field::TextSet;
     if (type == Field::Boolean)
         return op == Query::Equal || op == Query::NotEqual;
+    if (type == Field::Reference)
+        return op == Query::Equal || op == Query::NotEqual || op == Query::In;
     return type != Field::TextSet && type != Field::Map && type != Field::Json;
 }
 
@@ -94,6 +96,12 @@ SortValue SortValue::of(Field::Type type, const FieldValue &value)
     return isNumber ? SortValue{number} : SortValue{.text = QString::fromUtf8(json->json)};
 }
 
+SortValue SortValue::of(const ReferencedRecord &record)
+{
+    const Field *field = record.collection.field(record.displayField);
+    return field ? of(field->type, record.fields.value(field->name)) : SortValue();
+}
+
 Result<Field> QueryData::findField(const Collection &descriptor, const QString &name)
 {
     if (const Field *field = descriptor.field(name))
@@ -132,7 +140,8 @@ bool QueryData::isLastOrderInSql(const Collection &descriptor) const
         return false;
     const QString name = orders.last().fields.value(0);
     if (const Field *field = descriptor.field(name))
-        return field->type != Field::Text && supportsOperator(field->type, Query::Equal);
+        return field->type != Field::Text && field->type != Field::Reference &&
+               supportsOperator(field->type, Query::Equal);
     return descriptor.derivedField(name) != nullptr;
 }
 

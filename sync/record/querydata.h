@@ -11,6 +11,7 @@ struct SortValue
     QString text = {};
 
     static SortValue of(Field::Type type, const FieldValue &value);
+    static SortValue of(const ReferencedRecord &record); ///< by its display field
     /// Returns a number that is less than, equal to or greater than zero, like QString::compare().
     int compare(const SortValue &other) const
     {
@@ -48,6 +49,8 @@ struct QueryData : QSharedData
 
         /// \p type is that of the first field.
         SortValue sortValue(Field::Type type, Query::Values values) const;
+        /// Returns true if the referenced record determines the order. \p first is the first field.
+        bool isByReference(const Field &first) const { return !key && first.type == Field::Reference; }
     };
 
     static const QueryData &of(const Query &query) { return *query.d; }
@@ -68,6 +71,7 @@ struct QueryData : QSharedData
     QList<Condition> conditions;
     std::optional<QList<SyncState>> syncStates;
     std::optional<QString> errorCode;
+    bool selectsOrphans = false;
     Query::Deletions deletions = Query::NoDeletions;
     QString search;
     QStringList customSearchFields;

@@ -4,6 +4,14 @@
 
 namespace daybook {
 
+QVariant ReferencedRecord::value(const QString &name) const
+{
+    const Field *field = collection.field(name);
+    return field ? field->toVariant(fields.value(name)) : QVariant();
+}
+
+QVariantMap ReferencedRecord::values() const { return collection.toValues(fields); }
+
 QVariant Record::value(const QString &name) const
 {
     const Field *field = collection.field(name);

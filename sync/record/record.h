@@ -21,6 +21,21 @@ struct ServerState
     bool operator==(const ServerState &) const = default;
 };
 
+/// The local state of the record to which a Field::Reference refers.
+struct DAYBOOKSYNC_EXPORT ReferencedRecord
+{
+    Collection collection;
+    Fields fields;        ///< the last values that this device knows, also if the record has been deleted
+    QString displayField; ///< Field::displayField, or its default
+    /// True if the record has been deleted or discarded, or if a complete download has not delivered it.
+    bool isMissing = false;
+
+    QVariant value(const QString &name) const; ///< see Record::value()
+    QVariantMap values() const;                ///< the described fields that are present
+
+    bool operator==(const ReferencedRecord &) const = default;
+};
+
 /// The local state of a record: its server state with all unfinished operations applied.
 struct DAYBOOKSYNC_EXPORT Record
 {
@@ -35,6 +50,11 @@ struct DAYBOOKSYNC_EXPORT Record
     QStringList conflictingFields = {};
     QString rejectionReason = {}; ///< the explanation, often the server's, in SyncState::NeedsAttention
     AccountId account = {};       ///< the account from which the record was read
+    /// The records to which the references refer, by field name. If one of them is missing, rejected or in
+    /// conflict with a deletion, the state is SyncState::NeedsAttention, with the code `BROKEN_REFERENCE`.
+    QMap<QString, ReferencedRecord> references = {};
+    /// Names the record whose change must be sent before the change of this record; otherwise empty.
+    QString waitingFor = {};
 
     /// Returns the field \p name as Field::toVariant() converts it, or a null QVariant if it is absent.
     QVariant value(const QString &name) const;
@@ -42,7 +62,7 @@ struct DAYBOOKSYNC_EXPORT Record
     /// Returns the last known values on the server, or an empty map if the server does not have the record.
     QVariantMap serverValues() const;
 
-    bool operator==(const Record &other) const; ///< ignores `rejectionReason` and `account`
+    bool operator==(const Record &other) const; ///< ignores `rejectionReason` and the later members
 };
 
 DAYBOOKSYNC_EXPORT QDebug operator<<(QDebug debug, const Record &record);

@@ -8,10 +8,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Error descriptorError(const Collection &collection, const QString &field, const char *problem)
+Error descriptorError(const Collection &collection, const QString &field, QAnyStringView problem)
 {
     return {ErrorKind::InvalidArgument,
-            u"collection \"%1\", field \"%2\": %3"_s.arg(collection.name, field, QLatin1StringView(problem))};
+            u"collection \"%1\", field \"%2\": %3"_s.arg(collection.name, field, problem.toString())};
 }
 
 Result<void> checkDescriptor(const Collection &collection)
@@ -24,7 +24,7 @@ Result<void> checkDescriptor(const Collection &collection)
                 "and underscores");
         if (collection.field(field.name) != &field)
             return descriptorError(collection, field.name, "the field is described twice");
-        if (field.type < Field::Text || field.type > Field::Map)
+        if (field.type < Field::Text || field.type > Field::Reference)
             return descriptorError(collection, field.name, "the type must be a Field::Type");
         if (field.scale < 0 || field.scale > Field::maximumScale)
             return descriptorError(collection, field.name, "the scale must be between 0 and 15");
@@ -43,6 +43,26 @@ Result<void> checkDescriptor(const Collection &collection)
         for (const QString &name : index)
             if (!collection.field(name) && !collection.derivedField(name))
                 return descriptorError(collection, name, "an index lists the field, but it is not described");
+    }
+    return {};
+}
+
+Result<void> checkTargets(const Schema &schema, const Collection &collection)
+{
+    for (const Field &field : collection.fields) {
+        if (field.type != Field::Reference) {
+            if (!field.target.isEmpty())
+                return descriptorError(collection, field.name, "only a Field::Reference can have a target");
+            continue;
+        }
+        const Collection *target = schema.find(field.target);
+        if (!target)
+            return descriptorError(
+                collection, field.name,
+                u"the target \"%1\" is not a collection of the schema"_s.arg(field.target));
+        if (!field.displayField.isEmpty() && !target->field(field.displayField))
+            return descriptorError(collection, field.name,
+                                   u"the target has no field \"%1\""_s.arg(field.displayField));
     }
     return {};
 }
@@ -72,6 +92,7 @@ Result<void> Schema::check() const
         if (find(collection.name) != &collection)
             return error("the collection is described twice"_L1);
         TRY(checkDescriptor(collection));
+        TRY(checkTargets(*this, collection));
     }
     return {};
 }

@@ -14,14 +14,16 @@ namespace daybook {
 /// counts need only one query. The integrity check verifies the cache. The values are stored and must not
 /// change.
 enum class SyncState {
-    Synced = 0,         ///< the local state matches the server state
-    Pending = 1,        ///< queued and ready to be sent
-    Sending = 2,        ///< a request is in flight
-    AwaitingReply = 3,  ///< sent without a valid response; the server may have applied it
-    RetryWaiting = 4,   ///< backing off after a temporary error
-    NeedsAttention = 5, ///< rejected, quarantined or failing for a day; the user can retry or discard it
-    Conflict = 6,       ///< changed concurrently on another device; the user must resolve it
-    LocalOnly = 7,      ///< belongs to the local-only account and is never synced
+    Synced = 0,        ///< the local state matches the server state
+    Pending = 1,       ///< queued and ready to be sent
+    Sending = 2,       ///< a request is in flight
+    AwaitingReply = 3, ///< sent without a valid response; the server may have applied it
+    RetryWaiting = 4,  ///< backing off after a temporary error
+    /// Rejected, quarantined or failing for a day, so that the user can retry or discard it. Also the state
+    /// of a record with a broken reference; see Record::references.
+    NeedsAttention = 5,
+    Conflict = 6,  ///< changed concurrently on another device; the user must resolve it
+    LocalOnly = 7, ///< belongs to the local-only account and is never synced
 };
 
 /// The sync state of a record, with the details that the UI needs to explain it.

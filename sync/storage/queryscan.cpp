@@ -42,10 +42,11 @@ QString selectedExpression(const Field &field)
 }
 
 /// Returns the condition for the account, the deletions and the sync status.
-SqlFragment statusCondition(const QueryData &query, AccountId account)
+SqlFragment statusCondition(const QueryData &query, const StoreContext &context, const Collection &collection)
 {
+    const ReferenceReader references(context);
     SqlFragment condition;
-    condition.add(u"account_id = ?"_s, account);
+    condition.add(u"account_id = ?"_s, context.account.id);
     // SQLite uses a partial index only if the query repeats the index's condition literally.
     if (query.deletions == Query::NoDeletions)
         condition.add(u" AND deleted = 0"_s);
@@ -55,15 +56,20 @@ SqlFragment statusCondition(const QueryData &query, AccountId account)
         QStringList states;
         for (const SyncState state : *query.syncStates)
             states += QString::number(int(state));
-        if (std::ranges::all_of(*query.syncStates, isUnsynced))
+        // A record with a broken reference needs attention, even if its stored state is Synced.
+        const bool mayBeStoredAsSynced =
+            context.hasReferences && query.syncStates->contains(SyncState::NeedsAttention);
+        if (std::ranges::all_of(*query.syncStates, isUnsynced) && !mayBeStoredAsSynced)
             condition.add(u" AND sync_state BETWEEN 1 AND 6"_s);
         const bool needsLeases =
             query.syncStates->contains(SyncState::Pending) != query.syncStates->contains(SyncState::Sending);
-        condition.add(
-            u" AND %1 IN (%2)"_s.arg(needsLeases ? syncStateSql : "sync_state"_L1, states.join(u',')));
+        const QString state = references.stateSql(collection, needsLeases ? syncStateSql : "sync_state"_L1);
+        condition.add(u" AND %1 IN (%2)"_s.arg(state, states.join(u',')));
     }
     if (query.errorCode)
-        condition.add(u" AND sync_error = ?"_s, *query.errorCode);
+        condition.add(u" AND %1 = ?"_s.arg(references.errorCodeSql(collection)), *query.errorCode);
+    if (query.selectsOrphans)
+        condition.add(" AND "_L1 + references.isOrphanSql(collection));
     return condition;
 }
 
@@ -72,7 +78,7 @@ Result<QList<FieldValue>> spellingsFor(const QueryData::CheckedCondition &condit
                                        const StoreContext &context, const CollectionTable &table)
 {
     const Field &field = condition.field;
-    const SqlFragment status = statusCondition(query, context.account.id);
+    const SqlFragment status = statusCondition(query, context, table.collection());
     const QString sql =
         u"SELECT DISTINCT %1 FROM %2 WHERE %3"_s.arg(quotedColumnOf(field), table.name(), status.sql);
     TRY_ASSIGN(const QStringList texts, selectAll(*context.connection, sql, readText, status.values));
@@ -114,7 +120,7 @@ Result<SqlFragment> whereClause(const QueryData &query, const StoreContext &cont
                                 const CollectionTable &table)
 {
     TRY_ASSIGN(const auto conditions, query.check(table.collection()));
-    SqlFragment where = statusCondition(query, context.account.id);
+    SqlFragment where = statusCondition(query, context, table.collection());
     for (const QueryData::CheckedCondition &condition : conditions) {
         TRY_ASSIGN(const QList<FieldValue> values, condition.op == Query::EqualIgnoringCase
                                                        ? spellingsFor(condition, query, context, table)
@@ -178,7 +184,9 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
         if (!isReadByCursor || !table->collection().derivedField(name))
             convertedIndexes.push_back(int(selected.size()));
         TRY_ASSIGN(selected.emplaceBack(), QueryData::findField(table->collection(), name));
-        columns += selectedExpression(selected.last());
+        columns += name == Query::syncStateField
+                       ? ReferenceReader(context).stateSql(table->collection(), syncStateSql)
+                       : selectedExpression(selected.last());
     }
 
     QString source = table->name() + " AS record"_L1;
@@ -208,6 +216,7 @@ QueryScan::QueryScan(const StoreContext &context, const QString &sql, const Coll
                      const Query &query)
     : m_context(context),
       m_table(table),
+      m_references(context),
       m_row(*context.connection, sql),
       m_query(query),
       m_search(QueryData::of(query).search),
@@ -238,7 +247,7 @@ Result<bool> QueryScan::next(const Progress &progress)
 Result<Record> QueryScan::record() const
 {
     TRY_ASSIGN(Record record, m_table.readRecord(m_row));
-    return m_context.completeRecord(std::move(record));
+    return m_context.completeRecord(std::move(record), m_references);
 }
 
 /// Runs for every row of a statistic, so the common types are read with one call to Qt SQL.
@@ -281,8 +290,6 @@ Result<void> QueryScan::readValues()
 
 QString quotedColumnOf(const Field &field)
 {
-    if (field.name == Query::syncStateField)
-        return syncStateSql;
     return u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
 }
 

@@ -5,6 +5,7 @@
 #include "sync/internal/textsearch.h"
 #include "sync/record/querydata.h"
 #include "sync/storage/sql/statement.h"
+#include "sync/storage/tables/referencereader.h"
 
 #include <memory>
 #include <vector>
@@ -43,6 +44,7 @@ public:
 
     Result<Record> record() const; ///< the current record; only for Head::WholeRecord
     const CollectionTable &table() const { return m_table; }
+    const ReferenceReader &references() const { return m_references; }
     const Statement &row() const { return m_row; }
     const QList<Field> &fields() const { return m_fields; }
     /// Returns a value for each requested field. Only Head::Id converts the values of derived fields.
@@ -57,6 +59,7 @@ private:
 
     const StoreContext &m_context;
     const CollectionTable &m_table;
+    ReferenceReader m_references;
     Statement m_row;
     Query m_query;
     TextSearch m_search;
@@ -68,7 +71,7 @@ private:
     int m_firstFieldColumn = 0;
 };
 
-/// Returns the quoted name of the first column of \p field, or of the sync state.
+/// Returns the quoted name of the first column of \p field.
 QString quotedColumnOf(const Field &field);
 
 /// Returns the table of the collection \p name, or an error that names it.

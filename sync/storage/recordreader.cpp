@@ -127,7 +127,12 @@ Result<QList<RecordId>> RecordReader::ids(const Query &query, const Progress &pr
         found += scan->row().id<RecordId>(0);
         for (qsizetype first = 0; const QueryData::Order &order : orders) {
             const Query::Values values = scan->values().subspan(size_t(first), size_t(order.fields.size()));
-            sortValues.push_back(order.sortValue(scan->fields()[first].type, values));
+            if (const Field &field = scan->fields()[first]; order.isByReference(field)) {
+                TRY_ASSIGN(const auto referenced, scan->references().referencedRecord(field, values.front()));
+                sortValues.push_back(SortValue::of(referenced));
+            } else {
+                sortValues.push_back(order.sortValue(field.type, values));
+            }
             first += order.fields.size();
         }
     }
@@ -148,10 +153,11 @@ Result<QList<Record>> RecordReader::recordsById(const QString &collection, const
     QHash<RecordId, const Record *> byId;
     for (const Record &record : unordered)
         byId.insert(record.id, &record);
+    const ReferenceReader references(*d->context);
     QList<Record> found;
     for (const RecordId &id : ids) {
         if (const Record *record = byId.value(id)) {
-            TRY_ASSIGN(found.emplaceBack(), d->context->completeRecord(*record));
+            TRY_ASSIGN(found.emplaceBack(), d->context->completeRecord(*record, references));
         }
     }
     return found;
@@ -212,6 +218,16 @@ Result<QList<RecordId>> RecordReader::knownIds(const QString &collection) const
         "ORDER BY local_id"_s.arg(table->name()),
         [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, d->context->account.id,
         collection);
+}
+
+Result<QList<RecordId>> RecordReader::withReferrers(const QList<RecordId> &ids) const
+{
+    return d->context->hasReferences ? ReferenceReader(*d->context).withReferrers(ids) : ids;
+}
+
+Result<QMap<QString, ReferencedRecord>> RecordReader::referencedRecords(const Record &record) const
+{
+    return ReferenceReader(*d->context).referencedRecords(record);
 }
 
 Result<QList<Operation>> RecordReader::operations(const RecordId &id) const

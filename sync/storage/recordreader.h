@@ -60,6 +60,11 @@ public:
     /// revisions.
     Result<QList<RecordId>> knownIds(const QString &collection) const;
 
+    /// Returns \p ids and the records that refer to them, whose Record::references change with them.
+    Result<QList<RecordId>> withReferrers(const QList<RecordId> &ids) const;
+    /// Returns the Record::references of \p record, which need not be stored.
+    Result<QMap<QString, ReferencedRecord>> referencedRecords(const Record &record) const;
+
     /// Returns the operations of record \p id, in queue order.
     Result<QList<Operation>> operations(const RecordId &id) const;
     /// Returns the first \p limit unfinished operations of all collections in queue order, or all of them if

@@ -7,6 +7,7 @@
 #include "sync/record/merge.h"
 #include "sync/storage/mutations/changeapplier.h"
 #include "sync/storage/mutations/failedoperations.h"
+#include "sync/storage/mutations/referencecheck.h"
 #include "sync/storage/mutations/undowriter.h"
 #include "sync/storage/queue/queuemetrics.h"
 #include "sync/storage/queue/queuewatcher.h"
@@ -14,6 +15,7 @@
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/downloadstate.h"
+#include "sync/storage/tables/referencereader.h"
 #include "sync/storage/tables/storecontext.h"
 
 #include <QScopeGuard>
@@ -88,9 +90,10 @@ struct WriteEffects
 {
     QList<RecordId> ids;
     QList<RecordChange> undoable;
-    std::optional<MutationKind> kind; ///< Edit if the changes have different kinds
-    bool clearsHistory = false;       ///< a change cannot be undone, and Undo must not skip to an earlier one
-    bool isTransaction = false;       ///< the changes come from RecordStore::transaction()
+    QList<RecordId> irreversibleIds = {}; ///< the additions that `undoable` lacks
+    std::optional<MutationKind> kind;     ///< Edit if the changes have different kinds
+    bool clearsHistory = false; ///< a change cannot be undone, and Undo must not skip to an earlier one
+    bool isTransaction = false; ///< the changes come from RecordStore::transaction()
 
     UndoHistory::Dependency dependency() const
     {
@@ -101,9 +104,19 @@ struct WriteEffects
         return repeatsIds ? UndoHistory::Dependency::Sequence : UndoHistory::Dependency::None;
     }
 
+    QList<RecordChange> savedChanges() const
+    {
+        QList<RecordChange> changes;
+        for (const RecordId &id : irreversibleIds)
+            changes.append({id, {}, {}, {}});
+        return changes + undoable;
+    }
+
     void add(const RecordId &id, MutationKind changeKind, const std::optional<RecordChange> &change)
     {
         ids += id;
+        if (!change && changeKind == MutationKind::Add)
+            irreversibleIds += id;
         if (!change)
             return;
         undoable += *change;
@@ -248,6 +261,8 @@ Result<void> RecordStore::Private::commit(const Write &work, WriteEffects &commi
     current = &transaction;
     const auto reset = qScopeGuard([this] { current = nullptr; });
     TRY(join(work));
+    if (context->hasReferences)
+        TRY(checkSavedReferences(*context, transaction.effects.savedChanges()));
     TRY(sql.commit());
     if (!isUndoEnabled)
         transaction.effects = {
@@ -818,7 +833,7 @@ Result<Record> RecordStore::record(const RecordId &id) const
     TRY_ASSIGN(const auto stored, d->context->records.find(id));
     if (!stored)
         return missingRecordError();
-    return d->context->completeRecord(*stored);
+    return d->context->completeRecord(*stored, ReferenceReader(*d->context));
 }
 
 Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const

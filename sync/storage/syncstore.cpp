@@ -7,6 +7,7 @@
 #include "sync/storage/mutations/operationleases.h"
 #include "sync/storage/mutations/reconciler.h"
 #include "sync/storage/queue/queuemetrics.h"
+#include "sync/storage/queue/waitingoperations.h"
 #include "sync/storage/retention.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
@@ -82,6 +83,8 @@ Result<std::unique_ptr<SyncStore>> SyncStore::open(const DatabaseHandle &databas
     // The queue can be sent regardless. The next start checks again.
     if (const auto rechecked = ChangeApplier(*context).recheckInvalidRecords(); !rechecked)
         qCWarning(lcStore) << "cannot recheck invalid records:" << rechecked.error().detail;
+    // An update of the application or a recovery may have ended the reason for waiting.
+    TRY(WaitingOperations(*context->connection, context->account.id).resumeAll());
     TRY_ASSIGN(const auto installId, AccountRepository(*context->connection).installId());
     return std::unique_ptr<SyncStore>(new SyncStore(std::make_unique<Private>(
         std::move(context), installId + QLatin1Char('/') + leaseOwner, std::move(isOwnerDead))));
@@ -114,9 +117,18 @@ Result<LeaseResult> SyncStore::Private::lease(int limit, AttemptTrigger trigger,
                                               OperationLeases::Selection selection)
 {
     const bool ownsTransaction = !activeTransaction;
-    auto leased = write(
-        [&](Transaction &transaction) { return leases.acquire(transaction, limit, trigger, selection); });
-    if (leased && !leased->leases.isEmpty() && ownsTransaction)
+    const auto acquire = [&](Transaction &transaction) {
+        return leases.acquire(transaction, limit, trigger, selection);
+    };
+    TRY_ASSIGN(LeaseResult leased, write(acquire));
+    // Any number of waiting operations can precede one that is ready.
+    while (leased.leases.isEmpty() && leased.hasMore && ownsTransaction) {
+        context->connection->yieldWriteLock();
+        const ChangedRecords earlier = std::move(leased.changed);
+        TRY_ASSIGN(leased, write(acquire));
+        leased.changed += earlier;
+    }
+    if (!leased.leases.isEmpty() && ownsTransaction)
         failpoint(Failpoint::LeaseCommitted);
     return leased;
 }

@@ -1,10 +1,12 @@
 #include "sync/widgets/recorddelegate.h"
 
 #include "sync/itemmodels/recordmodel.h"
+#include "sync/record/reference.h"
 #include "sync/widgets/recordform.h"
 
 #include <QAbstractItemView>
 #include <QAbstractProxyModel>
+#include <QComboBox>
 #include <QItemEditorFactory>
 #include <QTimer>
 
@@ -29,6 +31,21 @@ RecordEditor *recordEditorOf(const QWidget *widget)
 bool isCellEditor(const QWidget &widget)
 {
     return widget.parent() && qobject_cast<QAbstractItemView *>(widget.parent()->parent());
+}
+
+/// Returns a combo box that lists the targets of the reference \p field.
+QComboBox *createReferenceEditor(QWidget *parent, Database &database, const Field &field)
+{
+    const QString displayField = displayFieldOf(field, *database.handle().schema.find(field.target));
+    auto *comboBox = new QComboBox(parent);
+    auto *targets = new RecordModel(&database, Query(field.target).orderBy(displayField), comboBox);
+    // The user can search by typing, and remove the reference by deleting the text.
+    comboBox->setEditable(true);
+    comboBox->setInsertPolicy(QComboBox::NoInsert);
+    comboBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon); // Reads no records.
+    comboBox->setModel(targets);
+    comboBox->setModelColumn(targets->columnOf(displayField));
+    return comboBox;
 }
 
 QString fullDateText(QDate date, const QLocale &locale)
@@ -64,8 +81,15 @@ QString RecordDelegate::displayText(const QVariant &value, const QLocale &locale
 }
 
 QWidget *RecordDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &,
-                                      const QModelIndex &) const
+                                      const QModelIndex &index) const
 {
+    const QModelIndex cell = sourceIndex(index);
+    if (const auto *model = qobject_cast<const RecordModel *>(cell.model())) {
+        const Field field =
+            model->record(cell.row()).value_or(Record()).collection.fields.value(cell.column());
+        if (field.type == Field::Reference)
+            return createReferenceEditor(parent, *model->database(), field);
+    }
     // Only text can represent every value, including an absent one.
     return QItemEditorFactory::defaultFactory()->createEditor(QMetaType::QString, parent);
 }

@@ -6,9 +6,10 @@ namespace daybook {
 
 /// Displays and edits all columns of a RecordModel in one view. Proxy models may lie between them.
 ///
-/// Each cell editor is a line edit with the exact text of its field, and has a RecordEditor. Syncing
-/// therefore keeps its input, and a concurrent change of the field becomes a conflict.
-/// RecordModel::saveFailed() reports errors. A subclass can create any other widget that RecordForm accepts.
+/// Each cell editor is a line edit with the exact text of its field, or a combo box for a reference, and has
+/// a RecordEditor. Syncing therefore keeps its input, and a concurrent change of the field becomes a
+/// conflict. RecordModel::saveFailed() reports errors. A subclass can create any other widget that RecordForm
+/// accepts.
 class DAYBOOKSYNC_WIDGETS_EXPORT RecordDelegate : public SyncBadgeDelegate
 {
     Q_OBJECT

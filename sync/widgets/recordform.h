@@ -19,8 +19,9 @@ namespace daybook {
 /// | Combo box | The item whose Qt::UserRole, or else whose text, is the value; otherwise empty. |
 /// | Any other | Its `USER` property, which needs a `NOTIFY` signal. |
 ///
-/// A combo box that lists a RecordModel therefore stores the id of a record. A change of its items never
-/// changes the field. If a date editor has a `specialValueText`, its minimum means that the value is absent.
+/// A combo box that lists a RecordModel therefore stores the id of a record, as a Field::Reference needs it.
+/// A change of its items never changes the field. If a date editor has a `specialValueText`, its minimum
+/// means that the value is absent.
 class DAYBOOKSYNC_WIDGETS_EXPORT RecordForm final : public QObject
 {
     Q_OBJECT

@@ -130,6 +130,8 @@ std::optional<SyncBadgeDelegate::Badge> SyncBadgeDelegate::badge(const QModelInd
         return {};
     const auto status = value.value<SyncStatus>();
     const Instant now = systemClock().now();
+    if (!index.data(RecordModel::WaitingForRole).toString().isEmpty())
+        return Badge{status, index.data(RecordModel::SyncTextRole).toString()};
     return Badge{status, badgeLabel(status, now), nextAttemptTime(status) > now};
 }
 
@@ -166,8 +168,11 @@ bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (text.isEmpty()) {
         if (const std::optional<Badge> shown = badge(index))
             text = badgeToolTip(shown->status, systemClock().now());
-        if (index.data(RecordModel::SyncStatusRole).canConvert<SyncStatus>())
-            text = (text + u'\n' + index.data(RecordModel::SyncErrorRole).toString()).trimmed();
+        if (index.data(RecordModel::SyncStatusRole).canConvert<SyncStatus>()) {
+            const bool isWaiting = !index.data(RecordModel::WaitingForRole).toString().isEmpty();
+            const int detailRole = isWaiting ? RecordModel::SyncTextRole : RecordModel::SyncErrorRole;
+            text = (text + u'\n' + index.data(detailRole).toString()).trimmed();
+        }
     }
     if (!text.isEmpty())
         text = u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());
@@ -216,6 +221,9 @@ BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &bl
     if (status.errorCode == clientcode::outdated)
         return {SyncBadge::tr("The server has a newer version of the entry, which this device cannot read."),
                 withApplicationName(SyncBadge::tr("Install the latest version of %1."))};
+    if (status.errorCode == clientcode::brokenReference)
+        return {SyncBadge::tr("The entry refers to a record that is missing or cannot be synced."),
+                SyncBadge::tr("Correct or restore that record, or choose another one.")};
     if (status.errorCode == clientcode::lostByServer && status.state == SyncState::NeedsAttention)
         return {SyncBadge::tr(
                     "The entry was deleted, but the server has it again after a restore from a backup."),

@@ -218,12 +218,14 @@ void WidgetBinding::fill()
     const QVariant value = m_editor.values().value(m_field);
     const QString text = m_editor.texts().value(m_field).toString();
     m_shown = {m_editor.recordId(), text};
-    if (const Record record = m_editor.record();
-        !record.collection.fields.isEmpty() && !record.collection.field(m_field))
+    const Record record = m_editor.record();
+    if (!record.collection.fields.isEmpty() && !record.collection.field(m_field))
         qWarning("RecordForm: the collection has no field %ls", qUtf16Printable(m_field));
     const QMetaProperty property = valueProperty(m_widget);
     if (auto *comboBox = qobject_cast<QComboBox *>(&m_widget)) {
-        fillComboBox(*comboBox, value, text);
+        // The id of a missing record means nothing to the user.
+        const Field *field = record.collection.field(m_field);
+        fillComboBox(*comboBox, value, field && field->type == Field::Reference ? QString() : text);
     } else if (auto *dateEdit = qobject_cast<QDateTimeEdit *>(&m_widget)) {
         fillDateEdit(*dateEdit, value);
     } else if (property.typeId() == QMetaType::QString) {

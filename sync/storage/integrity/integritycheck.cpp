@@ -63,7 +63,7 @@ WHERE superseded_by IS NOT NULL AND state NOT IN (6, 7))"},
      R"(SELECT account_id, operation_id FROM successions
 WHERE next_account = account_id AND (next_seq <= seq OR next_record <> local_entity_id))"},
     {3, "operation", "has an is_head flag that does not match the queue order",
-     R"(SELECT account_id, operation_id FROM offline_operations o WHERE o.is_head <> NOT EXISTS (
+     R"(SELECT account_id, operation_id FROM offline_operations o WHERE (o.is_head <> 0) <> NOT EXISTS (
     SELECT 1 FROM offline_operations earlier WHERE earlier.account_id = o.account_id
     AND earlier.local_entity_id = o.local_entity_id AND earlier.seq < o.seq))"},
 

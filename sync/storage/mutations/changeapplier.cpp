@@ -13,6 +13,7 @@
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/downloadstate.h"
+#include "sync/storage/tables/referencereader.h"
 
 #include <algorithm>
 
@@ -92,6 +93,11 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         return outdatedPageError();
     if (isCursorCheck)
         return PullResult();
+    bool endsDownload = false;
+    if (isLast && m_context.hasReferences) {
+        TRY_ASSIGN(const bool wasComplete, isDownloadComplete(*m_context.connection, m_context.account.id));
+        endsDownload = !wasComplete;
+    }
     TRY(setDownloadComplete(*m_context.connection, transaction, m_context.account.id, isLast));
     PageContext context{history};
     TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(history));
@@ -119,6 +125,10 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         failpoint(Failpoint::PullHalfDone);
         if (isChanged)
             result.changed.append(remote.id);
+    }
+    if (endsDownload) { // The targets that the earlier pages have lacked are now known to be missing.
+        TRY_ASSIGN(const auto orphans, ReferenceReader(m_context).orphans());
+        result.changed += orphans;
     }
     if (isLast && history.isRepairing) {
         TRY_ASSIGN(result.isUpToDate,

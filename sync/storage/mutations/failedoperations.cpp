@@ -116,7 +116,27 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     if (pending.isRejected() && !pending.mayHaveArrived &&
         conflictsWithUpload(pending.operations, *pending.head()))
         return renewOperations(transaction, pending.operations);
-    TRY_ASSIGN(const auto stored, m_context.records.find(id));
+    return sendLocalState(transaction, pending);
+}
+
+Result<bool> FailedOperations::skipHead(Transaction &transaction, const RecordId &id)
+{
+    TRY_ASSIGN(auto pending, m_writer.pendingOperations(id));
+    if (pending.operations.size() < 2 || conflictsWithUpload(pending.operations, *pending.head()))
+        return false;
+    if (pending.mayHaveArrived) {
+        TRY(cancelIfHasSuccessor(transaction, id));
+    } else {
+        pending.operations.first().state = OperationState::PermanentFailed; // Selects the rule of coalesce().
+        TRY(sendLocalState(transaction, pending));
+    }
+    return true;
+}
+
+/// Supersedes the \p pending operations, whose first has failed, with one that sends the local state.
+Result<void> FailedOperations::sendLocalState(Transaction &transaction, const PendingOperations &pending)
+{
+    TRY_ASSIGN(const auto stored, m_context.records.find(pending.head()->recordId));
     if (!stored)
         return corruptRowError(u"an operation refers to a missing record"_s);
     const Record &record = *stored;
@@ -130,7 +150,6 @@ Result<void> FailedOperations::sendAsNew(Transaction &transaction, const RecordI
     return m_writer.write(transaction, record, mutation, pending);
 }
 
-/// Queues each of a record's \p operations again under a new id, without combining them.
 Result<void> FailedOperations::renewOperations(Transaction &transaction, const QList<Operation> &operations)
 {
     const RecordId &id = operations.first().recordId;
@@ -139,8 +158,9 @@ Result<void> FailedOperations::renewOperations(Transaction &transaction, const Q
             makeOperation(previous.collection, previous.type, id, previous.fields, previous.baseVersion,
                           previous.base, m_context.random, m_context.clock.now());
         renewed.mayExistOnServer = previous.mayExistOnServer;
-        TRY(previous.id == operations.first().id ? m_context.replaceOperations(transaction, id, &renewed)
-                                                 : m_context.queue.append(transaction, renewed));
+        renewed.yieldsToServer = previous.yieldsToServer;
+        TRY(&previous == &operations.first() ? m_context.replaceOperations(transaction, id, &renewed)
+                                             : m_context.queue.append(transaction, renewed));
     }
     return m_context.updateSyncStatus(transaction, id, RevisionReason::Edited);
 }

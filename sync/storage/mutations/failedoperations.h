@@ -27,6 +27,11 @@ public:
     /// Requests cancellation of the record's first operation if a successor is queued behind it. See
     /// queue.md.
     Result<void> cancelIfHasSuccessor(Transaction &transaction, const RecordId &id);
+    /// Lets the later operations of a record replace its first operation, which is not in flight, as if the
+    /// server had rejected it. Returns false if that operation cannot be skipped.
+    Result<bool> skipHead(Transaction &transaction, const RecordId &id);
+    /// Replaces the operations of a record with \p operations, each under a new id, without combining them.
+    Result<void> renewOperations(Transaction &transaction, const QList<Operation> &operations);
     /// Queues the finished \p create as a cancellation request, because its record has appeared on the
     /// server.
     ///
@@ -42,7 +47,7 @@ public:
 
 private:
     Result<void> recheck(Transaction &transaction, const RecordId &id);
-    Result<void> renewOperations(Transaction &transaction, const QList<Operation> &operations);
+    Result<void> sendLocalState(Transaction &transaction, const PendingOperations &pending);
     Result<void> discardBehindUpload(Transaction &transaction, const QList<Operation> &operations,
                                      const Record &record);
     Result<void> discardPossiblyDelivered(Transaction &transaction, const Operation &head,

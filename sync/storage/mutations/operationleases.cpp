@@ -2,6 +2,7 @@
 
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/record.h"
+#include "sync/storage/mutations/sendorder.h"
 #include "sync/storage/queue/backoffstate.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/queue/payload.h"
@@ -53,12 +54,18 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
         TRY_ASSIGN(const auto orphaned, recoverFromDeadOwners(transaction));
         recovered = expired + orphaned;
     }
-    TRY_ASSIGN(auto ready, m_context.queue.ready(now, limit));
+    SendOrder::Selection ready;
+    if (m_context.hasReferences) {
+        TRY_ASSIGN(ready, SendOrder(m_context, transaction).select(now, limit));
+    } else {
+        TRY_ASSIGN(ready.operations, m_context.queue.ready(now, limit));
+    }
     QList<Operation> reclaimed;
     QList<Operation> others;
     TRY_ASSIGN(const auto probed, scheduleQuotaProbe(transaction));
     QSet<RecordId> changed = recovered + QSet<RecordId>(probed.begin(), probed.end());
-    for (Operation &operation : ready) {
+    changed.unite({ready.changed.cbegin(), ready.changed.cend()});
+    for (Operation &operation : ready.operations) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
             operation.cancelRequested || operation.lastErrorCode == clientcode::unexpectedReply;
@@ -80,7 +87,7 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
     leases += std::move(acquired);
     for (Lease &lease : leases)
         lease.history = history;
-    return LeaseResult{leases, changed.values()};
+    return LeaseResult{leases, changed.values(), ready.hasMore};
 }
 
 Result<bool> OperationLeases::isPaused(Instant now) const

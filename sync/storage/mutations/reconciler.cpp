@@ -86,8 +86,10 @@ Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction
         if (ids.isEmpty())
             continue;
         failpoint(Failpoint::ReconcileHalfDone);
-        for (const RecordId &id : ids)
+        for (const RecordId &id : ids) {
             syncedIds.insert(id);
+            TRY(m_context.records.resumeWaiting(transaction, id));
+        }
         TRY(m_context.queue.finish(transaction, group.sequencesOf(syncedIds),
                                    {.at = m_context.clock.now(), .acknowledgment = &group.first().outcome}));
         TRY(m_context.attempts.addToTotals(transaction, group.first().outcome, ids.size()));

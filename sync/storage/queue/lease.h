@@ -70,6 +70,7 @@ struct LeaseResult
 {
     QList<Lease> leases;
     ChangedRecords changed; ///< includes records with reclaimed or quarantined operations
+    bool hasMore = false;   ///< SendOrder has paused, and another call may find further operations
 };
 
 } // namespace daybook

@@ -336,6 +336,20 @@ Result<bool> OperationQueue::needsQuotaProbe() const
     return !probe;
 }
 
+Result<QList<Operation>> OperationQueue::attemptedAndOutdated() const
+{
+    // The first branch repeats the condition of its partial index literally.
+    return select(
+        "NOT INDEXED WHERE account_id = @account AND first_attempt_at NOTNULL AND seq IN ("
+        "SELECT seq FROM offline_operations INDEXED BY operations_unanswered WHERE account_id = @account "
+        "AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')) "
+        "AND +discard_wanted = 1 UNION ALL "
+        "SELECT (SELECT min(seq) FROM offline_operations INDEXED BY operations_of_record "
+        "WHERE account_id = @account AND local_entity_id = later.local_entity_id) "
+        "FROM offline_operations AS later WHERE account_id = @account "
+        "AND state " SQL_IS_PENDING " AND is_head = 0)"_L1);
+}
+
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
     return select("WHERE account_id = ? AND state " SQL_IS_QUARANTINED " ORDER BY seq"_L1);

@@ -86,6 +86,8 @@ public:
     Result<QList<Operation>> held(int limit) const;
     /// Returns true if operations are held, and no retry that tests the quota is scheduled or in flight.
     Result<bool> needsQuotaProbe() const;
+    /// Returns the operations that have been attempted, and are canceled or followed by another operation.
+    Result<QList<Operation>> attemptedAndOutdated() const;
     Result<QList<Operation>> quarantined() const;
     Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.

@@ -3,6 +3,7 @@
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/record/fieldsjson.h"
 #include "sync/storage/schema/collectiontable.h"
+#include "sync/storage/schema/descriptorchanges.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"
 
@@ -27,6 +28,8 @@ QString encodeLayout(const Collection &layout)
                            {u"maxLength"_s, field.maximumCodePoints}};
         if (field.scale != Field::defaultScale)
             object.insert("scale"_L1, field.scale);
+        if (!field.target.isEmpty())
+            object.insert("target"_L1, field.target);
         fields.append(object);
     }
     QJsonArray indexes;
@@ -44,49 +47,19 @@ Result<Collection> readLayout(const Statement &row)
     Collection layout{row.text(0)};
     const QJsonDocument json = QJsonDocument::fromJson(row.bytes(1));
     for (const QJsonArray fields = json["fields"_L1].toArray(); const QJsonValueConstRef field : fields)
-        layout.fields.append({field["name"_L1].toString(), Field::Type(field["type"_L1].toInt()),
-                              field["required"_L1].toBool(), field["maxLength"_L1].toInt(), 0,
-                              field["scale"_L1].toInt(Field::defaultScale)});
+        layout.fields.append({.name = field["name"_L1].toString(),
+                              .type = Field::Type(field["type"_L1].toInt()),
+                              .isRequired = field["required"_L1].toBool(),
+                              .maximumCodePoints = field["maxLength"_L1].toInt(),
+                              .scale = field["scale"_L1].toInt(Field::defaultScale),
+                              .target = field["target"_L1].toString()});
     for (const QJsonArray indexes = json["indexes"_L1].toArray(); const QJsonValueConstRef index : indexes)
         layout.indexes.append(index.toVariant().toStringList());
     for (const QJsonArray names = json["derived"_L1].toArray(); const QJsonValueConstRef name : names)
         layout.derivedFields.append({name.toString()});
-    if (!json.isObject() || !Schema{{layout}}.check())
+    if (!json.isObject())
         return corruptRowError(u"the layout of the collection %1 is unreadable"_s.arg(layout.name));
     return layout;
-}
-
-/// Returns true if \p collection has a field with the name, type and scale of \p field, and thus the same
-/// columns.
-bool hasColumnsOf(const Collection &collection, const Field &field)
-{
-    const Field *other = collection.field(field.name);
-    return other != nullptr && other->type == field.type && other->scale == field.scale;
-}
-
-/// Fails if \p descriptor changes the type or scale of a field so that a stored value would become invisible.
-Result<void> checkChangedTypes(Connection &connection, const Collection &stored, const Collection &descriptor)
-{
-    for (const Field &field : stored.fields) {
-        const Field *changed = descriptor.field(field.name);
-        if (changed == nullptr || hasColumnsOf(descriptor, field))
-            continue;
-        const CollectionTable table(stored);
-        const auto isHidden = [&](const Statement &row) -> Result<bool> {
-            TRY_ASSIGN(const auto fields, table.readFields(row, 0));
-            TRY_ASSIGN(const auto converted, decodeFields(descriptor, encodeFields(fields)));
-            return field.accepts(fields.value(field.name)) && !changed->accepts(converted.value(field.name));
-        };
-        const QString sql =
-            u"SELECT %1 FROM %2 WHERE deleted = 0"_s.arg(table.fieldColumns().join(u','), table.name());
-        TRY_ASSIGN(const auto hidden, selectAll(connection, sql, isHidden));
-        if (hidden.contains(true))
-            return Error{ErrorKind::InvalidArgument,
-                         u"collection \"%1\", field \"%2\": stored values do not fit the new type or scale; "
-                         "restore the earlier descriptor, and add a field with another name"_s.arg(
-                             stored.name, field.name)};
-    }
-    return {};
 }
 
 /// Returns the stored layouts after checking that \p schema has all of their collections and can represent
@@ -104,7 +77,7 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
                     .arg(layout.name)};
     for (const Collection &descriptor : schema.collections) {
         if (const Collection *layout = stored.find(descriptor.name))
-            TRY(checkChangedTypes(connection, *layout, descriptor));
+            TRY(checkDescriptorChanges(connection, *layout, descriptor));
     }
     return stored;
 }
@@ -127,7 +100,8 @@ bool isCurrentLayout(const Collection &stored, const Collection &descriptor)
 {
     // Compares the members that encodeLayout() stores. Encoding them would delay every new connection.
     const auto members = [](const Field &field) {
-        return std::tie(field.name, field.type, field.isRequired, field.maximumCodePoints, field.scale);
+        return std::tie(field.name, field.type, field.isRequired, field.maximumCodePoints, field.scale,
+                        field.target);
     };
     const Collection adapted = adaptedLayout(stored, descriptor);
     return stored.indexes == adapted.indexes &&
@@ -247,10 +221,15 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
 
 Result<QList<Collection>> readLayouts(Connection &connection, const QString &database)
 {
-    return selectAll(connection,
-                     u"SELECT c.name, layout FROM %1.collections c "
-                     "LEFT JOIN %1.sqlite_schema s ON s.name = c.name ORDER BY s.rootpage"_s.arg(database),
-                     readLayout);
+    TRY_ASSIGN(
+        const auto layouts,
+        selectAll(connection,
+                  u"SELECT c.name, layout FROM %1.collections c "
+                  "LEFT JOIN %1.sqlite_schema s ON s.name = c.name ORDER BY s.rootpage"_s.arg(database),
+                  readLayout));
+    if (const auto checked = Schema{layouts}.check(); !checked && !layouts.isEmpty())
+        return corruptRowError(u"a layout is unreadable: %1"_s.arg(checked.error().detail));
+    return layouts;
 }
 
 Result<void> storeLayout(Connection &connection, Transaction &, const Collection &layout)

@@ -21,8 +21,7 @@ Result<QList<Collection>> readLayouts(Connection &connection,
 Result<void> storeLayout(Connection &connection, Transaction &, const Collection &layout);
 
 /// Returns true if adaptLayouts() has nothing to change. Fails with StoreTooNew if the database has a
-/// collection that \p schema lacks, and with InvalidArgument if a stored value does not fit the new type or
-/// scale of its field.
+/// collection that \p schema lacks, and like checkDescriptorChanges().
 Result<bool> hasCurrentLayouts(Connection &connection, const Schema &schema);
 
 /// Creates the missing tables of \p schema, and adapts the columns and indexes of the other tables.

@@ -51,14 +51,14 @@ Result<Fields> readJsonFields(const Collection &collection, const Statement &row
 }
 
 /// Returns true if the column of \p field restores \p value exactly. Another client may have written a value
-/// of another type, or a number in another notation.
+/// of another type, or a number or an id in another notation.
 bool fitsColumn(const Field &field, const FieldValue &value)
 {
     const bool isNumber =
         field.type == Field::Integer || field.type == Field::Real || field.type == Field::Decimal;
     if (!field.accepts(value))
         return false;
-    if (!isNumber || std::holds_alternative<Decimal>(value))
+    if ((!isNumber && field.type != Field::Reference) || std::holds_alternative<Decimal>(value))
         return true;
     const auto restored = field.fromVariant(field.toVariant(value));
     return restored && *restored == value;
@@ -106,6 +106,7 @@ QList<CollectionTable::Column> CollectionTable::columnsOf(const Field &field)
     case Field::Map:
     case Field::Json: return {{name, u"TEXT"_s}};
     case Field::Real: return {{name, u"REAL"_s}};
+    case Field::Reference: return {{name, u"BLOB"_s}};
     case Field::DateTime: return {{name, u"INTEGER"_s}, {name + "_offset"_L1, u"INTEGER"_s}};
     case Field::Integer:
     case Field::Decimal:
@@ -114,7 +115,8 @@ QList<CollectionTable::Column> CollectionTable::columnsOf(const Field &field)
     return {{name, u"INTEGER"_s}};
 }
 
-/// A date is stored as YYYY-MM-DD, and a decimal as a multiple of its last fraction digit.
+/// A date is stored as YYYY-MM-DD, a decimal as a multiple of its last fraction digit, and a reference
+/// like `local_id`.
 QVariant CollectionTable::columnValue(const Field &field, const FieldValue &value)
 {
     if (!field.accepts(value))
@@ -122,6 +124,7 @@ QVariant CollectionTable::columnValue(const Field &field, const FieldValue &valu
     switch (field.type) {
     case Field::Text:
     case Field::Date: return toColumn(std::get<QString>(value));
+    case Field::Reference: return toColumn(RecordId::fromString(std::get<QString>(value)));
     case Field::Boolean: return int(std::get<bool>(value));
     case Field::Integer:
     case Field::Real: return field.toVariant(value);
@@ -141,6 +144,7 @@ Result<FieldValue> CollectionTable::readColumn(const Field &field, const Stateme
     switch (field.type) {
     case Field::Text:
     case Field::Date: return FieldValue(row.text(column));
+    case Field::Reference: return FieldValue(row.id<RecordId>(column).toString());
     case Field::Boolean: return FieldValue(row.flag(column));
     case Field::Integer: return field.fromVariant(row.number(column));
     case Field::Real: return field.fromVariant(row.real(column));
@@ -205,6 +209,14 @@ QMap<QString, QString> CollectionTable::createIndexSql() const
     };
     add("UNIQUE INDEX"_L1, u"id"_s, u"(account_id, local_id)"_s);
     add("INDEX"_L1, u"unsynced"_s, u"(account_id, sync_state) WHERE sync_state BETWEEN 1 AND 6"_s);
+    for (const Field &field : m_collection.fields) {
+        if (field.type != Field::Reference)
+            continue;
+        add("INDEX"_L1, "reference:"_L1 + field.name,
+            u"(account_id, %1, local_id)"_s.arg(quotedIdentifier(columnsOf(field).constFirst().name)));
+        add("INDEX"_L1, "server_reference:"_L1 + field.name,
+            u"(account_id, %1) WHERE server_fields NOTNULL"_s.arg(serverReferenceSql(field)));
+    }
     for (const QStringList &index : m_collection.indexes) {
         QStringList columns;
         for (const QString &fieldName : index)
@@ -218,6 +230,11 @@ QMap<QString, QString> CollectionTable::createIndexSql() const
                 columns.join(", "_L1), isSparse ? u" AND %1 <> ''"_s.arg(columns.first()) : QString()));
     }
     return statements;
+}
+
+QString CollectionTable::serverReferenceSql(const Field &field)
+{
+    return u"lower(json_extract(server_fields, '$.%1'))"_s.arg(field.name);
 }
 
 bool CollectionTable::hasSparseIndex(const QString &fieldName) const

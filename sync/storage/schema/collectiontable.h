@@ -33,6 +33,10 @@ public:
     /// Reads \p field from its columns, which start at \p column and are not NULL.
     static Result<FieldValue> readColumn(const Field &field, const Statement &row, int column);
 
+    /// Returns the indexed expression for the id, as text, that the reference \p field has in
+    /// `server_fields`.
+    static QString serverReferenceSql(const Field &field);
+
     const Collection &collection() const { return m_collection; }
     const QString &name() const { return m_name; } ///< the quoted table name
 

@@ -63,6 +63,7 @@ INSERT INTO accounts (account_id, server_origin, server_account_id, username, di
 VALUES (1, '', '', '', '', 0);
 
 -- The queue: the unfinished operations. Rows are addressed by seq, so operation_id needs no index.
+-- A head that waits for another record has a negative is_head; see WaitingOperations.
 CREATE TABLE offline_operations (
     seq INTEGER PRIMARY KEY, -- queue order; never reused
     operation_id BLOB NOT NULL, -- the idempotency key

@@ -13,13 +13,17 @@ constexpr QLatin1StringView partialDownloadKeyPrefix("partial_download_");
 
 } // namespace
 
+QString isDownloadCompleteSql(AccountId account)
+{
+    return u"(SELECT change_cursor <> '' AND NOT EXISTS (SELECT 1 FROM meta WHERE key = '%1%2') "
+           "FROM accounts WHERE account_id = %2)"_s.arg(partialDownloadKeyPrefix,
+                                                        QString::number(account.key()));
+}
+
 Result<bool> isDownloadComplete(Connection &connection, AccountId account)
 {
-    return selectOne(
-        connection,
-        u"SELECT change_cursor <> '' AND NOT EXISTS (SELECT 1 FROM meta WHERE key = ? || account_id) "
-        "FROM accounts WHERE account_id = ?"_s,
-        [](const Statement &row) -> Result<bool> { return row.flag(0); }, partialDownloadKeyPrefix, account);
+    return selectOne(connection, "SELECT "_L1 + isDownloadCompleteSql(account),
+                     [](const Statement &row) -> Result<bool> { return row.flag(0); });
 }
 
 Result<void> setDownloadComplete(Connection &connection, Transaction &, AccountId account, bool isComplete)

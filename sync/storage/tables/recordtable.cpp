@@ -2,8 +2,10 @@
 
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/record/fieldsjson.h"
+#include "sync/record/reference.h"
 #include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/statesql.h"
+#include "sync/storage/queue/waitingoperations.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 
@@ -57,6 +59,8 @@ RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId
     for (const Collection &collection : schema.collections) {
         const CollectionTable &added = m_tables.emplaceBack(collection);
         m_insertSql[collection.name] = insertSql(added);
+        if (isTarget(schema, collection.name))
+            m_targets += collection.name;
     }
 }
 
@@ -203,6 +207,8 @@ Result<void> RecordTable::insert(Transaction &transaction, const Record &record,
                                              server && server->deleted,
                                              serverFieldsColumn(server, record.fields)} +
                                 target.fieldValues(record.fields);
+    if (m_targets.contains(record.collection.name))
+        TRY(resumeWaiting(transaction, record.id));
     return transaction.insert(m_insertSql[record.collection.name], values);
 }
 
@@ -211,8 +217,9 @@ Result<void> RecordTable::markCreatedHere(Transaction &, const RecordId &id)
     return update(id, u"created_here = 1"_s);
 }
 
-Result<void> RecordTable::remove(Transaction &, const Record &record)
+Result<void> RecordTable::remove(Transaction &transaction, const Record &record)
 {
+    TRY(resumeWaiting(transaction, record.id));
     return execute(
         m_connection,
         u"DELETE FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(table(record.collection).name()),
@@ -242,9 +249,10 @@ Result<void> RecordTable::updateLocalState(Transaction &transaction, const Recor
 }
 
 /// Assigns only the columns that change, because SQLite rewrites each index of an assigned column.
-Result<void> RecordTable::updateLocalState(Transaction &, const Record &stored, const Fields &fields,
-                                           bool deleted, const SyncStatus &status)
+Result<void> RecordTable::updateLocalState(Transaction &transaction, const Record &stored,
+                                           const Fields &fields, bool deleted, const SyncStatus &status)
 {
+    TRY(resumeWaiting(transaction, stored.id));
     const CollectionTable &target = table(stored.collection);
     QString sql = "UPDATE "_L1 + target.name() + " SET server_fields = ?"_L1;
     QVariantList values{serverFieldsColumn(stored.server, fields)};
@@ -292,6 +300,7 @@ Result<bool> RecordTable::correctServerState(Transaction &transaction, const Rec
 Result<bool> RecordTable::storeServerState(Transaction &transaction, const Record &record,
                                            const ServerState &server, qint64 versionLimit)
 {
+    TRY(resumeWaiting(transaction, record.id));
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
                          u"UPDATE %1 SET version = ?, "
@@ -359,6 +368,12 @@ Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const Syn
                     invalidVersionSql, clientcode::outdated));
     return update(id, u"sync_state = ?, sync_error = ?, next_attempt_at = ?"_s,
                   {toColumn(status.state), toColumn(status.errorCode), toColumn(status.nextAttemptAt)});
+}
+
+Result<void> RecordTable::resumeWaiting(Transaction &transaction, const RecordId &id)
+{
+    return m_targets.isEmpty() ? Result<void>()
+                               : WaitingOperations(m_connection, m_account).resume(transaction, id);
 }
 
 // --- Tombstones ------------------------------------------------------------------------------------------

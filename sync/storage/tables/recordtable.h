@@ -27,8 +27,8 @@ struct Tombstone
     ServerState toServerState() const { return {version, {}, true}; }
 };
 
-/// Reads and writes the records of one account in the tables of all collections. Use it only in the thread of
-/// its connection.
+/// Reads and writes the records of one account in the tables of all collections. A change of a local or
+/// server state also calls resumeWaiting(). Use it only in the thread of its connection.
 class RecordTable
 {
 public:
@@ -75,13 +75,17 @@ public:
     ///
     /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
     /// unfinished operation, and if it has no server state from \p unverifiedSerial or later.
-    /// \returns the ids of the records that qualified.
+    /// \returns the ids of the records that qualified, for which the caller must call resumeWaiting().
     Result<QList<RecordId>> markSynced(Transaction &, const AcknowledgmentGroup &group,
                                        qint64 unverifiedSerial);
     /// Records that the record does not exist on the server.
     Result<void> clearServerState(Transaction &, const RecordId &id);
     /// A synced record gets the error clientcode::outdated if a newer version of it is an InvalidRecord.
     Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
+
+    /// Resumes the WaitingOperations that a change of the record \p id can affect. Does nothing if the schema
+    /// has no references.
+    Result<void> resumeWaiting(Transaction &, const RecordId &id);
 
     /// Removes the record and keeps a tombstone with the version and serial of its server state.
     Result<void> replaceWithTombstone(Transaction &, const Record &record);
@@ -109,6 +113,7 @@ private:
     Connection &m_connection;
     QList<CollectionTable> m_tables;
     AccountId m_account;
+    QSet<QString> m_targets; ///< the names of the collections to which a reference refers
     // Building these statements would take longer than executing them.
     QString m_locationSql;
     QHash<QString, InsertSql> m_insertSql; ///< by collection name

@@ -2,11 +2,13 @@
 
 #include "sync/internal/errordetail.h"
 #include "sync/internal/testhooks/failpoint.h"
+#include "sync/record/reference.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/accountrepository.h"
 #include "sync/storage/tables/opendatabase.h"
+#include "sync/storage/tables/referencereader.h"
 
 #include <algorithm>
 #include <span>
@@ -46,6 +48,7 @@ StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, const Data
     : connection(std::move(sqlConnection)),
       path(database.path),
       schema(database.schema),
+      hasReferences(daybook::hasReferences(schema)),
       account(std::move(owner)),
       clock(*database.clock),
       random(*database.random),
@@ -70,6 +73,7 @@ Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Reco
                                             RevisionReason reason)
 {
     TRY(queue.promoteHead(transaction, id));
+    TRY(records.resumeWaiting(transaction, id));
     TRY_ASSIGN(const auto head, queue.head(id));
     if (head)
         return updateSyncStatus(transaction, *head);
@@ -163,7 +167,7 @@ Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &rec
     return findConflict({record, {OperationDetails{*head, {}}}});
 }
 
-Result<Record> StoreContext::completeRecord(Record record) const
+Result<Record> StoreContext::completeRecord(Record record, const ReferenceReader &references) const
 {
     record.account = account.id;
     if (record.sync.state == SyncState::NeedsAttention) {
@@ -171,6 +175,8 @@ Result<Record> StoreContext::completeRecord(Record record) const
         const QString detail = unfinished.value(0).lastErrorDetail;
         record.rejectionReason = detail.isEmpty() ? record.sync.errorCode : detail;
     }
+    if (hasReferences)
+        TRY(references.complete(record));
     if (record.sync.state != SyncState::Conflict)
         return record;
     TRY_ASSIGN(const auto conflict, conflictOf(record));
@@ -187,7 +193,7 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
         return missingRecordError();
     TRY_ASSIGN(const auto operations, operationsOf(id));
     RecordDetails details;
-    TRY_ASSIGN(details.record, completeRecord(*record));
+    TRY_ASSIGN(details.record, completeRecord(*record, ReferenceReader(*this)));
     for (const Operation &operation : operations) {
         TRY_ASSIGN(const auto operationAttempts,
                    operation.attemptCount > 0 ? attempts.attemptsOf(operation) : QList<Attempt>());

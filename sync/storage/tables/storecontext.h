@@ -15,6 +15,7 @@
 namespace daybook {
 
 class Connection;
+class ReferenceReader;
 
 /// Returns the NotFound error for a record.
 Error missingRecordError();
@@ -63,8 +64,9 @@ struct StoreContext
     Result<QList<Operation>> operationsOf(const RecordId &id) const;
     /// Returns the conflict of \p record, or no value if it has none.
     Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;
-    /// Returns \p record with its conflicting fields, rejection reason and account, which readRecord() omits.
-    Result<Record> completeRecord(Record record) const;
+    /// Returns \p record with its conflicting fields, rejection reason, account and references, which
+    /// readRecord() omits. Use the same \p references for all records of one query.
+    Result<Record> completeRecord(Record record, const ReferenceReader &references) const;
 
     /// Returns a consistent snapshot of a record with its operations, attempts and revisions. Fails with
     /// NotFound if the record does not exist.
@@ -73,6 +75,7 @@ struct StoreContext
     std::unique_ptr<Connection> connection;
     const QString path;
     const Schema schema;
+    const bool hasReferences; ///< if false, all code for references is skipped
     Account account;
     Clock &clock;
     Random &random;
