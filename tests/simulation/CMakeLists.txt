@@ -8,10 +8,12 @@ add_executable(daybook-simulation
   failpointtargets.h
   fieldchecker.cpp fieldchecker.h
   fieldgenerator.cpp fieldgenerator.h
+  foreignkeybackend.cpp foreignkeybackend.h
   main.cpp
   meaningoracle.cpp meaningoracle.h
   operationexchange.cpp operationexchange.h
   recoverychecker.cpp recoverychecker.h
+  referencesimulation.cpp referencesimulation.h
   release.cpp release.h
   rollbackinjector.cpp rollbackinjector.h
   scheduler.h
@@ -20,6 +22,7 @@ add_executable(daybook-simulation
   simulatedserver.cpp simulatedserver.h
   simulateduser.cpp simulateduser.h
   simulation.cpp simulation.h
+  siteuser.cpp siteuser.h
   trace.h
   trackersimulation.cpp trackersimulation.h
   trackeruser.cpp trackeruser.h
@@ -40,12 +43,14 @@ endfunction()
 add_simulation(simulation --seeds 16)
 add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
 add_simulation(simulation_trackers --seeds 8 --trackers)
+add_simulation(simulation_references --seeds 9 --references)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
 add_simulation(simulation_long_trackers --seeds 80 --trackers --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_references --seeds 150 --references --everything CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
 # The mutants themselves run in tests/run --full, because each needs a build.

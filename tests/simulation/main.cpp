@@ -1,4 +1,5 @@
 #include "tests/simulation/expectations.h"
+#include "tests/simulation/referencesimulation.h"
 #include "tests/simulation/simulation.h"
 #include "tests/simulation/trackersimulation.h"
 
@@ -21,8 +22,9 @@ struct RunOptions
     quint64 seedCount = 1;
     bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
-    bool onlyRollbacks = false; ///< If true, the odd seeds are skipped.
-    bool withTrackers = false;  ///< If true, runs TrackerSimulation instead of Simulation.
+    bool onlyRollbacks = false;  ///< If true, the odd seeds are skipped.
+    bool withTrackers = false;   ///< If true, runs TrackerSimulation instead of Simulation.
+    bool withReferences = false; ///< If true, runs ReferenceSimulation instead of Simulation.
 };
 
 void print(const QString &line)
@@ -57,6 +59,8 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
         };
         if (options.withTrackers)
             run(TrackerSimulation(snapshot, seed, coverage));
+        else if (options.withReferences)
+            run(ReferenceSimulation(snapshot, seed, coverage));
         else
             run(Simulation(snapshot, seed, coverage, options.withLifecycle));
     }
@@ -103,18 +107,22 @@ int main(int argc, char **argv)
     const QCommandLineOption trackers(
         QStringLiteral("trackers"),
         QStringLiteral("Simulate weeks of tracker actions, and check the meaning of each value."));
-    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers});
+    const QCommandLineOption references(
+        QStringLiteral("references"),
+        QStringLiteral("Simulate related records, and a backend that enforces foreign keys."));
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers, references});
     parser.addHelpOption();
     parser.process(application);
 
     const RunOptions options{
         parser.value(first).toULongLong(), parser.value(count).toULongLong(), parser.isSet(trace),
-        parser.isSet(lifecycle),           parser.isSet(rollbacks),           parser.isSet(trackers)};
+        parser.isSet(lifecycle),           parser.isSet(rollbacks),           parser.isSet(trackers),
+        parser.isSet(references)};
     const ServerSnapshot snapshot;
     QElapsedTimer timer;
     timer.start();
     Coverage coverage;
-    if (!options.withTrackers)
+    if (!options.withTrackers && !options.withReferences)
         addCoverageGoals(coverage);
     const int failureCount = runSeeds(snapshot, options, coverage);
     const int uncoveredCount = reportCoverage(coverage, parser.isSet(fullCoverage));

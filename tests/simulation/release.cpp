@@ -3,6 +3,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/record/fieldsjson.h"
+#include "tests/support/sitecollections.h"
 #include "tests/support/storefixture.h"
 
 #include <array>
@@ -40,7 +41,7 @@ const Schema &schemaOf(Release release)
     static const Collection oldReadings = withoutField(readings, u"label"_s);
     static const std::array schemas = {Schema{{oldReadings}},
                                        Schema{{oldReadings, withoutField(goals, u"dueAt"_s)}},
-                                       Schema{{readings, goals}}, daybookSchema()};
+                                       Schema{{readings, goals}}, daybookSchema(), siteSchema()};
     return schemas[static_cast<size_t>(release)];
 }
 
@@ -49,6 +50,8 @@ const Collection &latestCollection(const QString &name)
     const Collection *collection = schemaOf(Release::Latest).find(name);
     if (collection == nullptr)
         collection = daybookSchema().find(name);
+    if (collection == nullptr)
+        collection = siteSchema().find(name);
     if (collection == nullptr)
         qFatal("Unknown collection: %s", qUtf8Printable(name));
     return *collection;

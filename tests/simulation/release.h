@@ -13,6 +13,7 @@ enum class Release {
     WithGoals,    ///< adds goals, without the field `dueAt`
     Latest,       ///< adds `label` and `dueAt`
     Daybook,      ///< the schema of the real application, for TrackerSimulation
+    Sites,        ///< related records, for ReferenceSimulation
 };
 
 const Schema &schemaOf(Release release);

@@ -1,6 +1,7 @@
 #include "tests/simulation/simulatedserver.h"
 
 #include "app/server/common/response.h"
+#include "app/server/storage/storedids.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/network/requestbuilder.h"
@@ -154,6 +155,11 @@ void SimulatedServer::recoverFromCrash()
 
 TransportReply SimulatedServer::handleRequest(const TransportRequest &request)
 {
+    return interceptRequest ? interceptRequest(request) : process(request);
+}
+
+TransportReply SimulatedServer::process(const TransportRequest &request)
+{
     const server::ServerRequest convertedRequest = serverRequest(request);
     const TransportReply reply = execute(convertedRequest);
     const std::optional<Failpoint> crashedAt = m_crashedAt;
@@ -243,7 +249,7 @@ std::vector<ServerSideRecord> SimulatedServer::select(UserName user, const QStri
         if (!record.deleted)
             record.fields =
                 unwrap(decodeFields(latestCollection(record.collection), query.value(4).toByteArray()));
-        record.lastOperation = query.value(5).toByteArray();
+        record.lastOperation = server::unpackKey(query.value(5).toByteArray());
         record.changeNumber = query.value(6).toLongLong();
         records.push_back(std::move(record));
     }

@@ -89,7 +89,11 @@ public:
     std::function<void(const ServerSideRecord &, const ServerSideRecord &)> onRecordChanged;
     std::function<void(Failpoint)> onCrashed;
 
+    /// If set, receives each request in place of the server, and can pass it on to process().
+    std::function<TransportReply(const TransportRequest &)> interceptRequest;
+
     TransportReply handleRequest(const TransportRequest &request);
+    TransportReply process(const TransportRequest &request); ///< ignores `interceptRequest`
     /// Sends \p change, which updates or deletes \p record, as a device outside the simulation would.
     void writeFromExternalDevice(UserName user, const ServerSideRecord &record, const RecordRequest &change,
                                  const OperationId &operation);
