@@ -24,6 +24,7 @@ target_link_libraries(daybook_profile
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
 target_link_libraries(daybook_minimal PUBLIC daybook_options)
+add_subdirectory(examples/inspections EXCLUDE_FROM_ALL)
 add_subdirectory(examples/todo EXCLUDE_FROM_ALL)
 if(Qt6Quick_FOUND)
   add_subdirectory(examples/qml EXCLUDE_FROM_ALL)

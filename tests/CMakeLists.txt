@@ -155,7 +155,7 @@ daybook_test_group(app WIDGETS
 daybook_test_group(library WIDGETS
   SOURCES ${PROJECT_SOURCE_DIR}/app/examples/todo/todowindow.cpp
   LINK daybook_management daybook_widgets daybook_minimal daybook_server_process
-  PROGRAMS daybook-minimal daybook-server daybook-todo
+  PROGRAMS daybook-inspections daybook-minimal daybook-server daybook-todo
   EXCLUDE qml/
   LABELS asan_long)
 if(Qt6Quick_FOUND)

@@ -19,6 +19,7 @@ add_executable(daybook-bench
   pullbenchmark.cpp
   pushbenchmark.cpp
   reference.cpp reference.h
+  relatedbenchmark.cpp
   report.cpp report.h
   responsivenessbenchmark.cpp
   samples.h

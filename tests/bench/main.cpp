@@ -60,6 +60,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         {"P12", measureStatistics},
         {"P13", measureCommands},
         {"P14", measureUpgrade},
+        {"P15", measureRelatedRecords},
         {"L1", measureClientLatencies},
         {"L2", measureServerLatencies},
         {"L3", measureSlowLink},

@@ -19,6 +19,7 @@ ApplicationWindow {
 
         function onAccountActionFailed(error) { window.message = error.detail }
         function onFailed(error) { window.message = error.detail }
+        function onUndoFailed(error) { window.message = error.detail }
         function onAccountChanged() { window.message = ""; password.clear() }
         function onSignedIn() { if (window.database.transferableCount() > 0) transfer.open() }
     }
@@ -86,7 +87,8 @@ ApplicationWindow {
                 objectName: "theirs"
                 Layout.fillWidth: true
                 textFormat: Text.PlainText
-                text: "On another device: " + (editor.serverTexts.title ?? "(deleted)")
+                text: "On another device: " + (editor.conflictingFields.map(name => editor.serverTexts[name]).join(", ")
+                                               || (editor.serverTexts.title ?? "(deleted)"))
             }
             Button { text: "Keep Mine"; onClicked: editor.keepLocal() }
             Button { text: "Keep Theirs"; onClicked: editor.keepRemote() }
@@ -138,6 +140,8 @@ ApplicationWindow {
             TextField { id: search; objectName: "search"; Layout.fillWidth: true; placeholderText: "Search" }
             CheckBox { id: hideDone; text: "Hide done" }
             CheckBox { text: "Work offline"; onToggled: window.database.workingOffline = checked }
+            Label { objectName: "unsynced"; text: window.database.unsyncedCount + " unsynced" }
+            Button { text: "Undo"; enabled: window.database.canUndo; onClicked: window.database.undo() }
             Button { text: "Sign Out"; enabled: window.database.accountId !== ""; onClicked: window.database.signOut() }
         }
     }

@@ -1,5 +1,6 @@
 #include "app/examples/qml/types.h"
 #include "tests/support/referenceserver.h"
+#include "tests/support/sitecollections.h"
 #include "tests/support/testing.h"
 
 #include <QQmlApplicationEngine>
@@ -250,6 +251,36 @@ private Q_SLOTS:
         QCOMPARE(form->property("shownText"), u"Milk"_s);
         QVERIFY(m_laptop->database.update(milk, {{u"title"_s, u"Soy milk"_s}}));
         QCOMPARE(form->property("shownText"), u"Soy milk"_s);
+    }
+
+    void undoesAndCountsUnsyncedChanges()
+    {
+        m_laptop->database.setWorkingOffline(true);
+        m_laptop->type(u"input"_s, u"Tea"_s);
+        QTest::keyClick(m_laptop->window, Qt::Key_Return);
+        WAIT_COMPARE(m_laptop->text(u"unsynced"_s), u"1 unsynced");
+        m_laptop->press(u"Undo"_s);
+        WAIT_COMPARE(m_laptop->rows(), u"Milk (synced)");
+        QCOMPARE(m_laptop->text(u"unsynced"_s), u"0 unsynced");
+    }
+
+    void showsFieldOfReferencedRecord()
+    {
+        Database database;
+        QVERIFY(database.open(m_folder.filePath(u"sites"_s), siteSchema()));
+        const RecordId site = database.create(u"sites"_s, {{u"name"_s, u"North"_s}}).value();
+        QVERIFY(database.create(u"inspections"_s, {{u"site"_s, site.toString()}}));
+        const auto list = createObject(*m_laptop, "Related.qml", &database);
+        QVERIFY(list);
+        WAIT_VERIFY(list->property("currentItem").value<QObject *>());
+        const auto *row = list->property("currentItem").value<QObject *>();
+        QCOMPARE(row->property("text"), u"North"_s);
+        QVERIFY(database.update(database.record(site).value(), {{u"name"_s, u"South"_s}}));
+        QCOMPARE(row->property("text"), u"South"_s);
+        QCOMPARE(list->property("orphanCount"), 0);
+        QVERIFY(database.remove(database.record(site).value()));
+        WAIT_COMPARE(list->property("orphanCount"), 1);
+        QCOMPARE(list->property("attentionCount"), 1);
     }
 
     void providesOwnToken()
