@@ -329,6 +329,10 @@ private Q_SLOTS:
         QTest::newRow("proxy error") << "403 Forbidden\r\n\r\n{\"retryable\":false}"_ba;
         QTest::newRow("truncated success") << "201 Created\r\nDaybook-Protocol: 3\r\n\r\n{\"id\":"_ba;
         QTest::newRow("rate limit") << "429 Busy\r\nDaybook-Protocol: 3\r\n\r\n{\"retryable\":true}"_ba;
+        QTest::newRow("concurrent duplicate")
+            << "409 Conflict\r\nDaybook-Protocol: 3\r\n\r\n{\"code\":\"OPERATION_IN_PROGRESS\"}"_ba;
+        QTest::newRow("member outside the core protocol")
+            << "404 Not Found\r\nDaybook-Protocol: 3\r\n\r\n{\"retryable\":false}"_ba;
     }
 
     void retriesInconclusiveResponse()
@@ -341,6 +345,31 @@ private Q_SLOTS:
         m_proxy->fault = Fault::None;
         WAIT_COMPARE(rows(), u"Milk (Synced)");
         QCOMPARE(serverTexts(m_username), u"Milk");
+    }
+
+    void rejectsOnPermanentError_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QString>("code");
+        QTest::newRow("malformed") << 400 << u"ANY"_s;
+        QTest::newRow("invalid") << 422 << u"ANY"_s;
+        QTest::newRow("reused key") << 409 << u"IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD"_s;
+        QTest::newRow("existing id") << 409 << u"CLIENT_ENTRY_ID_TAKEN"_s;
+        QTest::newRow("tombstone") << 410 << u"ENTRY_DELETED"_s;
+    }
+
+    /// In the core protocol, an error needs only a code.
+    void rejectsOnPermanentError()
+    {
+        QFETCH(int, status);
+        QFETCH(QString, code);
+        m_proxy->fault = Fault::Intercept;
+        m_proxy->interceptResponse =
+            u"HTTP/1.1 %1 Error\r\nDaybook-Protocol: 3\r\n\r\n{\"code\":\"%2\"}"_s.arg(status)
+                .arg(code)
+                .toUtf8();
+        submit(input(), u"Milk"_s);
+        WAIT_COMPARE(rows(), u"Milk (Rejected!)");
     }
 
     void failedWriteKeepsInput()

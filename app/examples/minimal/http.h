@@ -23,13 +23,13 @@ inline QJsonDocument responseBody(QNetworkReply &reply)
     return reply.isOpen() ? QJsonDocument::fromJson(reply.readAll()) : QJsonDocument();
 }
 
-/// Returns why a request failed, preferably from the server's problem details (RFC 9457) in \p body.
+/// Returns why a request failed, preferably from the server's error in \p body.
 inline QString errorText(const QNetworkReply &reply, const QJsonDocument &body)
 {
-    if (const QJsonValue invalidMember = body[u"errors"][0]; invalidMember.isObject())
-        return invalidMember[u"pointer"].toString() + u' ' + invalidMember[u"detail"].toString();
+    if (const QString text = body[u"detail"].toString(body[u"code"].toString()); !text.isEmpty())
+        return text;
     const bool hasError = reply.error() != QNetworkReply::NoError;
-    return body[u"detail"].toString(hasError ? reply.errorString() : QStringLiteral("Unexpected response"));
+    return hasError ? reply.errorString() : QStringLiteral("Unexpected response");
 }
 
 } // namespace minimal

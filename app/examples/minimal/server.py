@@ -117,8 +117,7 @@ def run_once(db, account, key, method, collection, record_id, if_match, body):
 
 
 def find_operation(db, account, key):
-    if not matches(r"[\w.~:+/=-]{1,255}", key):
-        raise Problem(400, "IDEMPOTENCY_KEY_INVALID", "The request needs an Idempotency-Key, such as a UUID.")
+    require(matches(".{1,255}", key), "The request needs an Idempotency-Key of up to 255 characters.")
     return db.execute("SELECT * FROM operations WHERE account = ? AND key = ?", (account, key)).fetchone()
 
 
@@ -147,13 +146,11 @@ def count_values(value, depth=1):
 
 def execute(db, account, method, collection, record_id, if_match, fields):
     """Changes the record if its state allows it. Returns a rejection instead of raising it, so that it is stored."""
-    if method != "POST" and not matches(r'"[0-9]{1,12}"', if_match):
-        raise Problem(428, "PRECONDITION_REQUIRED", 'The request needs a version, such as If-Match: "3".')
     row = db.execute("SELECT * FROM records WHERE account = ? AND collection = ? AND id = ?",
                      (account, collection, record_id)).fetchone()
 
     def reject(status, code, detail):
-        return Problem(status, code, detail, current=to_record(row)).response._replace(version=row["version"])
+        return Problem(status, code, detail, current=to_record(row)).response
 
     if row:
         is_current = method != "POST" and if_match == f'"{row["version"]}"'

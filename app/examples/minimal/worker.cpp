@@ -60,15 +60,16 @@ void Worker::handleReply(QNetworkReply &reply, const Operation &operation, const
         m_store.recordRetry(operation, error);
         return;
     }
-    if ((status / 100 == 2 && body[u"id"] == operation.entryId) ||
-        code == u"OPERATION_RESULT_EXPIRED") { // Executed so long ago that the response is purged.
+    if (status / 100 == 2 && body[u"id"] == operation.entryId) {
         m_store.recordAcknowledged(operation);
         sendNext();
     } else if (status == 401 || code == u"ACCOUNT_MISMATCH") {
         // The token has failed, not the operation. Sending resumes after the next sign-in.
         m_store.discardToken(accessToken);
         m_store.recordRetry(operation, {});
-    } else if (status == 400 || status == 422 || (status / 100 == 4 && body[u"retryable"] == false)) {
+    } else if (status == 400 || status == 422 || status == 410 ||
+               (status == 409 && code != u"OPERATION_IN_PROGRESS")) {
+        // A retry would get the same response.
         m_store.recordRejected(operation, error);
         sendNext();
     } else {
