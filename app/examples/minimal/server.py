@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A backend for the core protocol in resources/docs/core-protocol.md. Read run_once() first.
 
-It listens only on the loopback interface, and has neither TLS nor rate limits.
+It listens only on the loopback interface, has neither TLS nor rate limits, and creates demo accounts with a public password.
 """
 
 import argparse
@@ -40,6 +40,8 @@ UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 RECORD_PATH = re.compile(f"/v1/collections/([a-z][a-z0-9_]{{0,31}})/records(?:/({UUID}))?")
 MAX_PAGE_CHANGES = 50  # This many of the largest records stay below the client's limits for a response.
 TOKEN_SECONDS = 3600
+DEMO_USERNAMES = ("alice", "carol")
+DEMO_PASSWORD = "password"
 
 
 class Response(NamedTuple):
@@ -251,6 +253,16 @@ def sign_up(db, request):
     return Response(200 if row else 201, to_json({"accountId": account, "username": request["username"]}))
 
 
+def create_demo_accounts(db):
+    """Returns the usernames that have the demo password. An existing account keeps its own password."""
+    usernames = []
+    for username in DEMO_USERNAMES:
+        with contextlib.suppress(Problem), db:
+            sign_up(db, {"username": username, "password": DEMO_PASSWORD})
+            usernames.append(username)
+    return usernames
+
+
 def sign_in(db, request):
     row, is_correct = check_password(db, request)
     if not is_correct:
@@ -374,13 +386,17 @@ def main():
     arguments = parser.parse_args()
     try:
         with contextlib.closing(sqlite3.connect(arguments.database)) as db:
+            db.row_factory = sqlite3.Row
             db.executescript(SCHEMA)
+            usernames = create_demo_accounts(db)
         server = Server(("127.0.0.1", arguments.port), Handler)
     except (sqlite3.Error, OSError, OverflowError) as error:
         sys.exit(f"Cannot serve {arguments.database} on port {arguments.port}: {error}")
     server.database = arguments.database
-    print(f"Listening on http://127.0.0.1:{server.server_port}", flush=True)
-    with contextlib.closing(db), contextlib.suppress(KeyboardInterrupt):
+    lines = [f"Listening on http://127.0.0.1:{server.server_port}\n"]
+    lines += [f'Demo account: username "{username}", password "{DEMO_PASSWORD}"\n' for username in usernames]
+    print("".join(lines), end="", flush=True)
+    with contextlib.suppress(KeyboardInterrupt):
         server.serve_forever()
 
 
