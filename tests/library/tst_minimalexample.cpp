@@ -5,8 +5,10 @@
 #include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
 
+#include <QAbstractItemModelTester>
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QPainter>
 #include <QRegularExpression>
 #include <QSignalSpy>
 #include <QTcpSocket>
@@ -85,6 +87,10 @@ class TestMinimalExample : public QObject
     void openWindow() { m_window = std::make_unique<minimal::Window>(databasePath(), m_proxy->url()); }
     QLineEdit *input() const { return m_window->findChildren<QLineEdit *>().at(2); }
 
+    QTableView *list() const { return m_window->findChild<QTableView *>(); }
+
+    QString cell(int row, int column) const { return list()->model()->index(row, column).data().toString(); }
+
     bool showsText(const QString &text) const
     {
         return std::ranges::any_of(m_window->findChildren<QLabel *>(),
@@ -94,11 +100,10 @@ class TestMinimalExample : public QObject
     /// Returns the rows in a form such as `Milk (Synced)`, or `Milk (Pending!)` if there is an error text.
     QString rows() const
     {
-        const auto *list = m_window->findChild<QTableWidget *>();
         QStringList rows;
-        for (int row = 0; row < list->rowCount(); ++row)
-            rows += u"%1 (%2%3)"_s.arg(list->item(row, 0)->text().left(5), list->item(row, 1)->text(),
-                                       list->item(row, 2)->text().isEmpty() ? u""_s : u"!"_s);
+        for (int row = 0; row < list()->model()->rowCount(); ++row)
+            rows += u"%1 (%2%3)"_s.arg(cell(row, 0).left(5), cell(row, 1),
+                                       cell(row, 2).isEmpty() ? u""_s : u"!"_s);
         return rows.join(u", ");
     }
 
@@ -167,6 +172,49 @@ private Q_SLOTS:
     }
 
     void cleanup() { m_window.reset(); }
+
+    void modelKeepsSelectionDuringSync()
+    {
+        const QAbstractItemModelTester tester(list()->model());
+        const QSignalSpy resets(list()->model(), &QAbstractItemModel::modelReset);
+        const QSignalSpy changes(list()->model(), &QAbstractItemModel::dataChanged);
+        submit(input(), u"Milk"_s);
+        list()->selectRow(0);
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced), Milk (Synced)");
+        QCOMPARE(list()->selectionModel()->selectedRows().value(0).data().toString(), u"Milk");
+        QCOMPARE(resets.size(), 0);
+        QVERIFY(!changes.isEmpty());
+    }
+
+    void eachStateHasItsOwnBadge()
+    {
+        using enum minimal::SyncState;
+        QSet<QString> names;
+        QSet<QRgb> colors;
+        for (const minimal::SyncState state : {Pending, Sending, Synced, Rejected}) {
+            minimal::EntryModel model;
+            model.setEntries({{u"id"_s, u"Milk"_s, state, {}}});
+            const QModelIndex index = model.index(0, minimal::EntryModel::StateColumn);
+            QImage image(200, 40, QImage::Format_ARGB32);
+            image.fill(Qt::transparent);
+            QStyleOptionViewItem option;
+            option.rect = image.rect();
+            QPainter painter(&image);
+            list()->itemDelegateForColumn(index.column())->paint(&painter, option, index);
+            painter.end();
+
+            // This point is inside the badge, and to the left of its text.
+            const QString name = index.data().toString();
+            const QColor color =
+                image.pixelColor(100 - option.fontMetrics.horizontalAdvance(name) / 2 - 4, 20);
+            QCOMPARE(color.alpha(), 255);
+            names.insert(name);
+            colors.insert(color.rgb());
+        }
+        QCOMPARE(names.size(), 4);
+        QCOMPARE(colors.size(), 4);
+    }
 
     void lostResponseCreatesNoDuplicate()
     {
@@ -370,6 +418,7 @@ private Q_SLOTS:
                 .toUtf8();
         submit(input(), u"Milk"_s);
         WAIT_COMPARE(rows(), u"Milk (Rejected!)");
+        QCOMPARE(cell(0, 2), code);
     }
 
     void failedWriteKeepsInput()

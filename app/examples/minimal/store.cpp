@@ -79,15 +79,15 @@ QList<Entry> Store::entries(const Account &account)
     static const QHash<QString, SyncState> states{{u"pending"_s, SyncState::Pending},
                                                   {u"sending"_s, SyncState::Sending},
                                                   {u"rejected"_s, SyncState::Rejected}};
-    const auto rows = exec(R"(SELECT text, state, error
+    const auto rows = exec(R"(SELECT entries.id, text, state, error
                               FROM entries LEFT JOIN operations ON entry_id = entries.id
                               WHERE entries.server = ? AND entries.account_id = ?
                               ORDER BY entries.rowid DESC)",
                            {account.server.toString(), account.id});
     QList<Entry> entries;
     for (const QSqlRecord &row : rows.value_or(QList<QSqlRecord>())) {
-        const SyncState state = states.value(row.value(1).toString(), SyncState::Synced);
-        entries.append({row.value(0).toString(), state, row.value(2).toString()});
+        const SyncState state = states.value(row.value(2).toString(), SyncState::Synced);
+        entries.append({row.value(0).toString(), row.value(1).toString(), state, row.value(3).toString()});
     }
     return entries;
 }

@@ -30,9 +30,12 @@ enum class SyncState { Pending, Sending, Synced, Rejected };
 
 struct Entry
 {
+    QString id;
     QString text;
     SyncState state = SyncState::Pending;
     QString error; ///< why the last attempt failed
+
+    bool operator==(const Entry &) const = default;
 };
 
 /// A stored request to create one entry on the server. Every attempt sends the same id and the same body.

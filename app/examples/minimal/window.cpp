@@ -1,5 +1,6 @@
 #include "window.h"
 
+#include "badgedelegate.h"
 #include "http.h"
 #include "worker.h"
 
@@ -10,25 +11,6 @@
 namespace minimal {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-QTableWidgetItem *createBadge(SyncState state)
-{
-    static const QMap<SyncState, std::pair<QString, QColor>> badges{
-        {SyncState::Pending, {u"Pending"_s, QColor(0x8a5a00)}},
-        {SyncState::Sending, {u"Sending"_s, QColor(0x1c5fb0)}},
-        {SyncState::Synced, {u"Synced"_s, QColor(0x1e7534)}},
-        {SyncState::Rejected, {u"Rejected"_s, QColor(0xb3261e)}}};
-    const auto [text, color] = badges[state];
-    auto *badge = new QTableWidgetItem(text);
-    badge->setBackground(color);
-    badge->setForeground(Qt::white);
-    badge->setTextAlignment(Qt::AlignCenter);
-    return badge;
-}
-
-} // namespace
 
 Window::Window(const QString &databasePath, const QUrl &server) : m_server(server)
 {
@@ -55,11 +37,12 @@ void Window::setupUi()
     m_password->setEchoMode(QLineEdit::Password);
     m_signInButton->setText(u"&Sign In"_s);
     m_input->setPlaceholderText(u"Type a note and press Enter"_s);
-    m_list->setColumnCount(3);
-    m_list->setHorizontalHeaderLabels({u"Entry"_s, u"State"_s, u"Last Error"_s});
-    m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_list->setModel(&m_model);
+    m_list->setItemDelegateForColumn(EntryModel::StateColumn, new BadgeDelegate(this));
+    m_list->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_list->setTabKeyNavigation(false);
     m_list->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    m_list->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Fixed);
+    m_list->horizontalHeader()->setSectionResizeMode(EntryModel::StateColumn, QHeaderView::Fixed);
     m_list->verticalHeader()->hide();
     m_status->setTextFormat(Qt::PlainText);
     m_error->setTextFormat(Qt::PlainText);
@@ -141,13 +124,7 @@ void Window::reload()
     else
         m_status->setText(u"Signed in as %1."_s.arg(session.username));
 
-    const QList<Entry> entries = m_store.entries(session.account);
-    m_list->setRowCount(int(entries.size()));
-    for (int row = 0; row < entries.size(); ++row) {
-        m_list->setItem(row, 0, new QTableWidgetItem(entries[row].text));
-        m_list->setItem(row, 1, createBadge(entries[row].state));
-        m_list->setItem(row, 2, new QTableWidgetItem(entries[row].error));
-    }
+    m_model.setEntries(m_store.entries(session.account));
 }
 
 void Window::showStoreError(const QString &message)

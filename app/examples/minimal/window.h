@@ -1,12 +1,13 @@
 #pragma once
 
+#include "entrymodel.h"
 #include "store.h"
 
 #include <QLabel>
 #include <QLineEdit>
 #include <QNetworkAccessManager>
 #include <QPushButton>
-#include <QTableWidget>
+#include <QTableView>
 #include <QThread>
 
 namespace minimal {
@@ -36,12 +37,13 @@ private:
     QPushButton *m_signInButton = new QPushButton;
     QLabel *m_status = new QLabel;
     QLineEdit *m_input = new QLineEdit;
-    QTableWidget *m_list = new QTableWidget;
+    QTableView *m_list = new QTableView;
     QLabel *m_error = new QLabel;
 
     QUrl m_server;
     Account m_account; ///< the account whose entries are shown
     Store m_store;
+    EntryModel m_model;
     QThread m_workerThread;
     QNetworkAccessManager m_network;
 };
