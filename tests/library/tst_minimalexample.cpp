@@ -10,6 +10,7 @@
 #include <QJsonObject>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -85,7 +86,12 @@ class TestMinimalExample : public QObject
 
     QString databasePath() const { return m_folder.filePath(m_username + u".sqlite"_s); }
     void openWindow() { m_window = std::make_unique<minimal::Window>(databasePath(), m_proxy->url()); }
-    QLineEdit *input() const { return m_window->findChildren<QLineEdit *>().at(2); }
+    QLineEdit *field(const QString &name) const { return m_window->findChild<QLineEdit *>(name); }
+    QLineEdit *input() const { return field(u"input"_s); }
+    QAbstractButton *button(const QString &name) const
+    {
+        return m_window->findChild<QAbstractButton *>(name);
+    }
 
     QTableView *list() const { return m_window->findChild<QTableView *>(); }
 
@@ -115,9 +121,41 @@ class TestMinimalExample : public QObject
 
     void signIn(const QString &username, const QString &secret = password) const
     {
-        const auto fields = m_window->findChildren<QLineEdit *>();
-        fields.at(0)->setText(username);
-        submit(fields.at(1), secret);
+        QVERIFY(field(u"password"_s)->isVisibleTo(m_window.get()));
+        field(u"username"_s)->setText(username);
+        submit(field(u"password"_s), secret);
+    }
+
+    void signOut() const
+    {
+        QVERIFY(button(u"signOut"_s)->isVisibleTo(m_window.get()));
+        button(u"signOut"_s)->click();
+    }
+
+    /// Makes the server refuse the tokens that it has issued, and adds an entry, so that the window notices.
+    void expireSession(const QString &text) const
+    {
+        QVERIFY(modifySqliteFile(m_folder.filePath(u"server.sqlite"_s),
+                                 u"UPDATE token_pairs SET access_expires_at = 0"_s) > 0);
+        submit(input(), text);
+        WAIT_VERIFY(field(u"password"_s)->isVisibleTo(m_window.get()));
+    }
+
+    minimal::Session storedSession() const
+    {
+        minimal::Store store;
+        return store.open(databasePath()) ? store.session() : minimal::Session();
+    }
+
+    /// Returns the bytes of the database at \p path, of its journal and of its WAL.
+    static QByteArray databaseBytes(const QString &path)
+    {
+        QByteArray bytes;
+        for (const char *suffix : {"", "-journal", "-wal"}) {
+            if (QFile file(path + QLatin1StringView(suffix)); file.open(QIODevice::ReadOnly))
+                bytes += file.readAll();
+        }
+        return bytes;
     }
 
     static QJsonDocument bodyOf(QNetworkReply *reply)
@@ -290,6 +328,7 @@ private Q_SLOTS:
         m_proxy->fault = Fault::Intercept;
         submit(input(), u"Milk"_s);
         WAIT_VERIFY(rows().endsWith(u"!)"));
+        signOut();
         signIn(otherUser);
         WAIT_VERIFY(showsText(u"Signed in as other"_s));
         QCOMPARE(rows(), u"");
@@ -300,6 +339,7 @@ private Q_SLOTS:
         submit(input(), u"Tea"_s);
         WAIT_COMPARE(rows(), u"Tea (Synced)");
 
+        signOut();
         signIn(m_username);
         WAIT_COMPARE(rows(), u"Milk (Synced)");
         QCOMPARE(serverTexts(m_username), u"Milk");
@@ -315,8 +355,10 @@ private Q_SLOTS:
         FaultyProxy otherServer(m_server.url()); // Reports the same account id at another address.
         m_window.reset();
         m_window = std::make_unique<minimal::Window>(databasePath(), otherServer.url());
+        signOut();
         signIn(m_username);
-        WAIT_COMPARE(rows(), u"");
+        WAIT_VERIFY(input()->isEnabled());
+        QCOMPARE(rows(), u"");
         QCOMPARE(modifySqliteFile(databasePath(), u"UPDATE operations SET ready_at = 0"_s), 1);
         submit(input(), u"Tea"_s);
         WAIT_COMPARE(rows(), u"Tea (Synced)");
@@ -324,6 +366,7 @@ private Q_SLOTS:
 
         m_proxy->fault = Fault::None;
         openWindow();
+        signOut();
         signIn(m_username);
         WAIT_COMPARE(rows(), u"Milk (Synced)");
     }
@@ -335,10 +378,162 @@ private Q_SLOTS:
         QTest::keyClicks(input(), u"Draft"_s);
         WAIT_COMPARE(rows(), u"Milk (Synced)");
         QCOMPARE(input()->text(), u"Draft");
+        expireSession(u"Tea"_s);
+        QTest::keyClicks(input(), u"Draft"_s);
         signIn(u"next"_s);
         WAIT_COMPARE(rows(), u"");
         QCOMPARE(input()->text(), u"");
         QVERIFY(!input()->isUndoAvailable());
+    }
+
+    void signOutHidesEntriesErasesTokenAndKeepsQueue()
+    {
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced)");
+        m_proxy->fault = Fault::Intercept;
+        submit(input(), u"Milk"_s);
+        WAIT_COMPARE(rows(), u"Milk (Pending!), Tea (Synced)");
+        QTest::keyClicks(input(), u"Draft"_s);
+        const QByteArray token = storedSession().accessToken.toUtf8();
+        QVERIFY(!token.isEmpty());
+
+        signOut();
+        QCOMPARE(rows(), u"");
+        QVERIFY(!input()->isEnabled());
+        for (const QLineEdit *edit : m_window->findChildren<QLineEdit *>()) {
+            QCOMPARE(edit->text(), u"");
+            QVERIFY(!edit->isUndoAvailable());
+        }
+        QVERIFY(!showsText(m_username));
+        QVERIFY(databaseBytes(databasePath()).contains("Milk"));
+        QVERIFY(!databaseBytes(databasePath()).contains(token));
+
+        m_window.reset();
+        QCOMPARE(modifySqliteFile(databasePath(), u"UPDATE operations SET ready_at = 0"_s), 1);
+        m_proxy->fault = Fault::None;
+        openWindow();
+        QCOMPARE(rows(), u"");
+        QVERIFY(!input()->isEnabled());
+        QCOMPARE(serverTexts(m_username), u"Tea");
+
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Milk (Synced), Tea (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Tea, Milk");
+    }
+
+    void signOutAbortsRequestInFlight()
+    {
+        m_proxy->fault = Fault::WithholdResponse;
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(m_proxy->undeliveredResponseCount > 0);
+        signOut();
+        // The request's timeout of 10 s would also end the attempt, so this wait is shorter.
+        const QString findPending = u"UPDATE operations SET ready_at = 0 WHERE state = 'pending'"_s;
+        QTRY_COMPARE_WITH_TIMEOUT(modifySqliteFile(databasePath(), findPending), 1, 8000);
+        QCOMPARE(rows(), u"");
+
+        m_proxy->fault = Fault::None;
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        QVERIFY(m_proxy->keys.size() > 1);
+        QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+    }
+
+    void signOutCancelsSignIn()
+    {
+        QVERIFY(m_server.addAccount(u"later"_s, password));
+        expireSession(u"Milk"_s);
+        signIn(m_username);
+        signOut();
+        signIn(u"later"_s); // The button is disabled while the first request is in flight.
+        WAIT_VERIFY(input()->isEnabled());
+        QCOMPARE(storedSession().username, u"later");
+        QCOMPARE(rows(), u"");
+    }
+
+    void failedSignOutKeepsSessionAndInput()
+    {
+        QVERIFY(modifySqliteFile(databasePath(), u"CREATE TRIGGER fault BEFORE DELETE ON session "
+                                                 "BEGIN SELECT RAISE(ABORT, 'disk is full'); END"_s) >= 0);
+        input()->setText(u"Draft"_s);
+        signOut();
+        QVERIFY(showsText(u"disk is full"_s));
+        QVERIFY(button(u"signOut"_s)->isVisibleTo(m_window.get()));
+        QCOMPARE(input()->text(), u"Draft");
+    }
+
+    /// Version 3.0 used WAL mode, so a killed process has left the token and the queue in the WAL.
+    void opensDatabaseOfVersion3()
+    {
+        const minimal::Session session = storedSession();
+        m_window.reset();
+        const QString original = m_folder.filePath(u"original.sqlite"_s);
+        const QString path = m_folder.filePath(u"killed.sqlite"_s);
+        const QString script = uR"(
+            PRAGMA journal_mode = WAL;
+            PRAGMA secure_delete = OFF;
+            CREATE TABLE session (
+                id INTEGER PRIMARY KEY CHECK (id = 1), server TEXT, account_id TEXT, username TEXT, token TEXT);
+            CREATE TABLE entries (
+                id TEXT PRIMARY KEY, server TEXT NOT NULL, account_id TEXT NOT NULL, text TEXT NOT NULL);
+            CREATE TABLE operations (
+                id TEXT PRIMARY KEY, server TEXT NOT NULL, account_id TEXT NOT NULL,
+                entry_id TEXT NOT NULL UNIQUE, body BLOB NOT NULL, state TEXT NOT NULL DEFAULT 'pending',
+                ready_at INTEGER NOT NULL DEFAULT 0, attempt_count INTEGER NOT NULL DEFAULT 0, error TEXT);
+            INSERT INTO session VALUES (1, '%1', '%2', 'user', '%3');
+            INSERT INTO entries VALUES ('019bb6a1-52c0-7d3e-9a41-6f0c2d9e7a10', '%1', '%2', 'Tea'),
+                                       ('%4', '%1', '%2', 'Milk');
+            INSERT INTO operations (id, server, account_id, entry_id, body) VALUES (
+                'key-of-version-3', '%1', '%2', '%4', '{"fields":{"text":"Milk"},"id":"%4","schemaVersion":2}'))"_s
+                                   .arg(session.account.server.toString(), session.account.id,
+                                        session.accessToken, u"019bb6a1-52c0-7d3e-9a41-6f0c2d9e7a11"_s);
+        {
+            const auto removal = qScopeGuard([&] { QSqlDatabase::removeDatabase(original); });
+            QSqlDatabase database = QSqlDatabase::addDatabase(u"QSQLITE"_s, original);
+            database.setDatabaseName(original);
+            QVERIFY(database.open());
+            for (const QString &statement : script.split(u';'))
+                QVERIFY(QSqlQuery(database).exec(statement));
+            QVERIFY(QFile::copy(original, path) && QFile::copy(original + u"-wal"_s, path + u"-wal"_s));
+        }
+        QVERIFY(databaseBytes(path).contains(session.accessToken.toUtf8()));
+
+        m_window = std::make_unique<minimal::Window>(path, m_proxy->url());
+        WAIT_COMPARE(rows(), u"Milk (Synced), Tea (Synced)");
+        QCOMPARE(m_proxy->keys, QStringList{u"key-of-version-3"_s});
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        signOut();
+        QVERIFY(!databaseBytes(path).contains(session.accessToken.toUtf8()));
+    }
+
+    void windowAndServerNameWorkingDemoAccounts()
+    {
+        ChildProcess server;
+        server.start(u"python3"_s, {QFINDTESTDATA("../../app/examples/minimal/server.py"),
+                                    m_folder.filePath(u"demoserver.sqlite"_s), u"--port"_s, u"0"_s});
+        const auto stop = qScopeGuard([&server] {
+            server.kill();
+            server.waitForFinished();
+        });
+        WAIT_VERIFY(server.canReadLine());
+        const QUrl url(QString::fromUtf8(server.readLine()).trimmed().section(u' ', -1));
+        m_window = std::make_unique<minimal::Window>(m_folder.filePath(u"demo.sqlite"_s), url);
+        const auto *hint = m_window->findChild<QLabel *>(u"demoAccounts"_s);
+        for (int account = 0; account < 2; ++account) {
+            WAIT_VERIFY(server.canReadLine());
+            const QString line = QString::fromUtf8(server.readLine());
+            const QString username = line.section(u'"', 1, 1);
+            const QString secret = line.section(u'"', 3, 3);
+            QVERIFY(hint->isVisibleTo(m_window.get()));
+            QVERIFY(hint->text().contains(u'"' + username + u'"'));
+            QVERIFY(hint->text().contains(u'"' + secret + u'"'));
+            signIn(username, secret);
+            WAIT_VERIFY(input()->isEnabled());
+            submit(input(), u"Milk"_s);
+            WAIT_COMPARE(rows(), u"Milk (Synced)");
+            signOut();
+        }
     }
 
     void expiredTokenKeepsOperation()

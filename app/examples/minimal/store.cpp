@@ -21,6 +21,7 @@ constexpr qint64 maxBackoffMs = 60'000;
 constexpr const char *setupStatements[] = {
     "PRAGMA journal_mode = TRUNCATE", // In WAL mode, two writers can lose commits before SQLite 3.51.3.
     "PRAGMA synchronous = FULL",      // A commit survives a power failure.
+    "PRAGMA secure_delete = ON",      // Otherwise, a deleted token stays in the unused space of the file.
     R"(CREATE TABLE IF NOT EXISTS session (
            id INTEGER PRIMARY KEY CHECK (id = 1), server TEXT, account_id TEXT, username TEXT, token TEXT))",
     R"(CREATE TABLE IF NOT EXISTS entries (
@@ -67,6 +68,14 @@ void Store::setSession(const Session &session)
 {
     write("REPLACE INTO session VALUES (1, ?, ?, ?, ?)",
           {session.account.server.toString(), session.account.id, session.username, session.accessToken});
+}
+
+void Store::removeSession()
+{
+    if (!exec("DELETE FROM session"))
+        return;
+    Q_EMIT sessionRemoved();
+    Q_EMIT changed();
 }
 
 void Store::discardToken(const QString &accessToken)

@@ -21,7 +21,7 @@ struct Account
 /// The signed-in account. The token is valid only for this account.
 struct Session
 {
-    Account account; ///< empty before the first sign-in
+    Account account; ///< empty if no user is signed in
     QString username;
     QString accessToken; ///< empty after the server has rejected it
 };
@@ -65,6 +65,8 @@ public:
     Session session();
     /// Replaces the session. The entries and operations of the previous account are kept.
     void setSession(const Session &session);
+    /// Erases the session and its token from the file. All entries and operations are kept.
+    void removeSession();
     /// Removes \p accessToken from the session, unless a sign-in has already replaced it.
     void discardToken(const QString &accessToken);
 
@@ -85,6 +87,8 @@ public:
 Q_SIGNALS:
     /// Emitted after this connection has committed a change.
     void changed();
+    /// Emitted by removeSession(), before changed().
+    void sessionRemoved();
     void failed(const QString &message);
 
 private:

@@ -16,6 +16,7 @@ Window::Window(const QString &databasePath, const QUrl &server) : m_server(serve
 {
     setupUi();
     connect(&m_store, &Store::changed, this, &Window::reload);
+    connect(&m_store, &Store::sessionRemoved, this, &Window::resetAfterSignOut);
     connect(&m_store, &Store::failed, this, &Window::showStoreError);
     if (!m_store.open(databasePath)) {
         setEnabled(false);
@@ -34,8 +35,11 @@ Window::~Window()
 
 void Window::setupUi()
 {
-    m_password->setEchoMode(QLineEdit::Password);
-    m_signInButton->setText(u"&Sign In"_s);
+    setupSignInForm();
+    m_signOutButton->setObjectName("signOut");
+    m_signOutButton->setText(u"Sign &Out"_s);
+    m_signOutButton->setToolTip(u"Unsent entries stay on this device until you sign in again."_s);
+    m_input->setObjectName("input");
     m_input->setPlaceholderText(u"Type a note and press Enter"_s);
     m_list->setModel(&m_model);
     m_list->setItemDelegateForColumn(EntryModel::StateColumn, new BadgeDelegate(this));
@@ -48,19 +52,40 @@ void Window::setupUi()
     m_error->setTextFormat(Qt::PlainText);
     m_error->setWordWrap(true);
 
+    auto *accountRow = new QHBoxLayout;
+    accountRow->addWidget(m_status, 1);
+    accountRow->addWidget(m_signOutButton);
     auto *layout = new QFormLayout(this);
-    layout->addRow(u"&Username:"_s, m_username);
-    layout->addRow(u"&Password:"_s, m_password);
-    layout->addRow(QString(), m_signInButton);
-    layout->addRow(m_status);
+    layout->addRow(accountRow);
+    layout->addRow(m_signInForm);
     layout->addRow(u"&New entry:"_s, m_input);
     layout->addRow(m_list);
     layout->addRow(m_error);
     resize(640, 480);
 
+    connect(m_signOutButton, &QPushButton::clicked, &m_store, &Store::removeSession);
+    connect(m_input, &QLineEdit::returnPressed, this, &Window::addEntry);
+}
+
+void Window::setupSignInForm()
+{
+    m_username->setObjectName("username");
+    m_password->setObjectName("password");
+    m_password->setEchoMode(QLineEdit::Password);
+    m_signInButton->setText(u"&Sign In"_s);
+    auto *hint = new QLabel(
+        uR"(The demo accounts of server.py are "alice" and "carol", with the password "password".)"_s);
+    hint->setObjectName("demoAccounts");
+
+    auto *layout = new QFormLayout(m_signInForm);
+    layout->setContentsMargins({});
+    layout->addRow(hint);
+    layout->addRow(u"&Username:"_s, m_username);
+    layout->addRow(u"&Password:"_s, m_password);
+    layout->addRow(QString(), m_signInButton);
+
     connect(m_password, &QLineEdit::returnPressed, m_signInButton, &QPushButton::click);
     connect(m_signInButton, &QPushButton::clicked, this, &Window::signIn);
-    connect(m_input, &QLineEdit::returnPressed, this, &Window::addEntry);
 }
 
 /// The window and the worker share only the database file. All signals between them are queued.
@@ -71,6 +96,7 @@ void Window::startWorker(const QString &databasePath)
     connect(&m_workerThread, &QThread::started, worker, [=] { worker->start(databasePath); });
     connect(&m_workerThread, &QThread::finished, worker, &QObject::deleteLater);
     connect(&m_store, &Store::changed, worker, &Worker::sendNext);
+    connect(&m_store, &Store::sessionRemoved, worker, &Worker::abortRequest);
     connect(worker, &Worker::storeChanged, this, &Window::reload);
     connect(worker, &Worker::storeFailed, this, &Window::showStoreError);
     m_workerThread.start();
@@ -81,9 +107,9 @@ void Window::signIn()
     m_error->clear();
     m_signInButton->setEnabled(false);
     const QJsonObject credentials{{u"username"_s, m_username->text()}, {u"password"_s, m_password->text()}};
-    QNetworkReply *reply =
+    m_signInReply =
         m_network.post(jsonRequest(m_server, u"/v1/sessions"_s), QJsonDocument(credentials).toJson());
-    connect(reply, &QNetworkReply::finished, this, [this, reply] {
+    connect(m_signInReply, &QNetworkReply::finished, this, [this, reply = m_signInReply.data()] {
         reply->deleteLater();
         m_signInButton->setEnabled(true);
         const QJsonDocument body = responseBody(*reply);
@@ -97,7 +123,20 @@ void Window::signIn()
         }
         m_password->clear();
         m_store.setSession(session);
+        m_input->setFocus();
     });
+}
+
+/// Removes the previous user's text from the window. reload() then hides the entries.
+void Window::resetAfterSignOut()
+{
+    if (m_signInReply) // A late response would undo the sign-out.
+        m_signInReply->abort();
+    m_error->clear();
+    for (QLineEdit *edit : {m_username, m_password, m_input})
+        edit->setText({}); // Unlike clear(), this also erases the undo history.
+    m_signInForm->show();
+    m_username->setFocus();
 }
 
 void Window::addEntry()
@@ -117,8 +156,10 @@ void Window::reload()
         m_input->setText({}); // Unlike clear(), this also erases the previous user's undo history.
     }
     m_input->setEnabled(hasAccount);
+    m_signOutButton->setVisible(hasAccount);
+    m_signInForm->setVisible(session.accessToken.isEmpty());
     if (!hasAccount)
-        m_status->setText(u"Sign in to add entries."_s);
+        m_status->setText(u"Sign in to see and add entries."_s);
     else if (session.accessToken.isEmpty())
         m_status->setText(u"The session of %1 has expired. Sign in again to sync."_s.arg(session.username));
     else

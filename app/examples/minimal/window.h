@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QNetworkAccessManager>
+#include <QPointer>
 #include <QPushButton>
 #include <QTableView>
 #include <QThread>
@@ -26,16 +27,20 @@ public:
 
 private:
     void setupUi();
+    void setupSignInForm();
     void startWorker(const QString &databasePath);
     void signIn();
+    void resetAfterSignOut();
     void addEntry();
     void reload();
     void showStoreError(const QString &message);
 
+    QWidget *m_signInForm = new QWidget;
     QLineEdit *m_username = new QLineEdit;
     QLineEdit *m_password = new QLineEdit;
     QPushButton *m_signInButton = new QPushButton;
     QLabel *m_status = new QLabel;
+    QPushButton *m_signOutButton = new QPushButton;
     QLineEdit *m_input = new QLineEdit;
     QTableView *m_list = new QTableView;
     QLabel *m_error = new QLabel;
@@ -46,6 +51,7 @@ private:
     EntryModel m_model;
     QThread m_workerThread;
     QNetworkAccessManager m_network;
+    QPointer<QNetworkReply> m_signInReply;
 };
 
 } // namespace minimal

@@ -2,6 +2,8 @@
 
 #include "http.h"
 
+#include <utility>
+
 namespace minimal {
 
 using namespace Qt::StringLiterals;
@@ -20,7 +22,7 @@ void Worker::start(const QString &databasePath)
 
 void Worker::sendNext()
 {
-    if (m_isSending)
+    if (m_reply)
         return;
     // The token and the operation belong to one account, even if the user switches accounts at this moment.
     const Session session = m_store.session();
@@ -37,13 +39,18 @@ void Worker::sendNext()
     // The server executes each key once. It responds to a retry with the stored first response.
     request.setRawHeader("Idempotency-Key", operation->id.toUtf8());
 
-    m_isSending = true;
-    QNetworkReply *reply = m_network.post(request, operation->body);
-    connect(reply, &QNetworkReply::finished, this, [this, reply, operation, session] {
-        m_isSending = false;
+    m_reply = m_network.post(request, operation->body);
+    connect(m_reply, &QNetworkReply::finished, this, [this, operation, session] {
+        QNetworkReply *reply = std::exchange(m_reply, nullptr);
         reply->deleteLater();
         handleReply(*reply, *operation, session.accessToken);
     });
+}
+
+void Worker::abortRequest()
+{
+    if (m_reply)
+        m_reply->abort(); // Emits finished().
 }
 
 /// Records the result of one attempt. If that write fails, the lease expires and the attempt is repeated.

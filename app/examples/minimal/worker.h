@@ -19,6 +19,8 @@ public:
     void start(const QString &databasePath);
     /// Sends the next ready operation, unless a request is in flight.
     void sendNext();
+    /// Aborts the request in flight, if any. Its outcome is unknown, so its operation is pending again.
+    void abortRequest();
 
 Q_SIGNALS:
     void storeChanged();
@@ -31,7 +33,7 @@ private:
     Store m_store{this};
     QTimer m_timer{this};
     QNetworkAccessManager m_network{this};
-    bool m_isSending = false;
+    QNetworkReply *m_reply = nullptr; ///< the request in flight
 };
 
 } // namespace minimal
