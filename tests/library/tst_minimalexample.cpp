@@ -269,6 +269,42 @@ private Q_SLOTS:
         QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
     }
 
+    void offlineSwitchHoldsQueue()
+    {
+        button(u"offline"_s)->click();
+        submit(input(), u"Milk"_s);
+        submit(input(), u"Tea"_s);
+        QTest::qWait(1500); // Includes one tick of the worker's timer.
+        QCOMPARE(rows(), u"Tea (Pending), Milk (Pending)");
+        QCOMPARE(m_proxy->keys, QStringList());
+
+        signOut();
+        signIn(m_username);
+        QVERIFY(showsText(u"Cannot sign in"_s));
+
+        button(u"offline"_s)->click();
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Tea (Synced), Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk, Tea");
+    }
+
+    void switchLosesExactlyOneResponse()
+    {
+        const auto *notice = m_window->findChild<QLabel *>(u"replayNotice"_s);
+        button(u"loseResponse"_s)->click();
+        submit(input(), u"Milk"_s);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(m_proxy->keys, QStringList(2, m_proxy->keys.first()));
+        QCOMPARE(serverTexts(m_username), u"Milk");
+        QVERIFY(notice->isVisibleTo(m_window.get())); // The server has executed the first attempt.
+        QVERIFY(!button(u"loseResponse"_s)->isChecked());
+
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced), Milk (Synced)");
+        QCOMPARE(m_proxy->keys.size(), 3);
+        QVERIFY(!notice->isVisibleTo(m_window.get()));
+    }
+
     void syncsWithReferenceServer()
     {
         ReferenceServer server;

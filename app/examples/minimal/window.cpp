@@ -5,6 +5,7 @@
 #include "worker.h"
 
 #include <QFormLayout>
+#include <QGroupBox>
 #include <QHeaderView>
 #include <QJsonObject>
 
@@ -61,7 +62,8 @@ void Window::setupUi()
     layout->addRow(u"&New entry:"_s, m_input);
     layout->addRow(m_list);
     layout->addRow(m_error);
-    resize(640, 480);
+    layout->addRow(createNetworkBox());
+    resize(640, 520);
 
     connect(m_signOutButton, &QPushButton::clicked, &m_store, &Store::removeSession);
     connect(m_input, &QLineEdit::returnPressed, this, &Window::addEntry);
@@ -88,6 +90,25 @@ void Window::setupSignInForm()
     connect(m_signInButton, &QPushButton::clicked, this, &Window::signIn);
 }
 
+QWidget *Window::createNetworkBox()
+{
+    m_offline->setObjectName("offline");
+    m_offline->setText(u"Work o&ffline"_s);
+    m_loseResponse->setObjectName("loseResponse");
+    m_loseResponse->setText(u"&Lose the next response"_s);
+    m_replayNotice->setObjectName("replayNotice");
+    m_replayNotice->setText(u"The server has replayed its response."_s);
+    m_replayNotice->hide();
+
+    auto *box = new QGroupBox(u"Simulated Network"_s);
+    auto *layout = new QHBoxLayout(box);
+    layout->addWidget(m_offline);
+    layout->addWidget(m_loseResponse);
+    layout->addStretch();
+    layout->addWidget(m_replayNotice);
+    return box;
+}
+
 /// The window and the worker share only the database file. All signals between them are queued.
 void Window::startWorker(const QString &databasePath)
 {
@@ -99,11 +120,20 @@ void Window::startWorker(const QString &databasePath)
     connect(&m_store, &Store::sessionRemoved, worker, &Worker::abortRequest);
     connect(worker, &Worker::storeChanged, this, &Window::reload);
     connect(worker, &Worker::storeFailed, this, &Window::showStoreError);
+
+    connect(m_offline, &QCheckBox::toggled, worker, &Worker::setOffline);
+    connect(m_loseResponse, &QCheckBox::toggled, worker, &Worker::setLosesNextResponse);
+    connect(worker, &Worker::responseLost, this, [this] { m_loseResponse->setChecked(false); });
+    connect(worker, &Worker::responseReplayed, m_replayNotice, &QWidget::show);
     m_workerThread.start();
 }
 
 void Window::signIn()
 {
+    if (m_offline->isChecked()) {
+        m_error->setText(u"Cannot sign in while offline. Turn off \"Work offline\" first."_s);
+        return;
+    }
     m_error->clear();
     m_signInButton->setEnabled(false);
     const QJsonObject credentials{{u"username"_s, m_username->text()}, {u"password"_s, m_password->text()}};
@@ -133,6 +163,7 @@ void Window::resetAfterSignOut()
     if (m_signInReply) // A late response would undo the sign-out.
         m_signInReply->abort();
     m_error->clear();
+    m_replayNotice->hide();
     for (QLineEdit *edit : {m_username, m_password, m_input})
         edit->setText({}); // Unlike clear(), this also erases the undo history.
     m_signInForm->show();
@@ -142,6 +173,7 @@ void Window::resetAfterSignOut()
 void Window::addEntry()
 {
     m_error->clear();
+    m_replayNotice->hide();
     // Clear the input only after the commit. If the write fails, the user still has the text.
     if (!m_input->text().isEmpty() && m_store.addEntry(m_account, m_input->text()))
         m_input->clear();

@@ -3,6 +3,7 @@
 #include "entrymodel.h"
 #include "store.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QNetworkAccessManager>
@@ -28,6 +29,7 @@ public:
 private:
     void setupUi();
     void setupSignInForm();
+    QWidget *createNetworkBox();
     void startWorker(const QString &databasePath);
     void signIn();
     void resetAfterSignOut();
@@ -44,6 +46,9 @@ private:
     QLineEdit *m_input = new QLineEdit;
     QTableView *m_list = new QTableView;
     QLabel *m_error = new QLabel;
+    QCheckBox *m_offline = new QCheckBox;
+    QCheckBox *m_loseResponse = new QCheckBox;
+    QLabel *m_replayNotice = new QLabel;
 
     QUrl m_server;
     Account m_account; ///< the account whose entries are shown

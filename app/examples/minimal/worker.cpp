@@ -22,7 +22,7 @@ void Worker::start(const QString &databasePath)
 
 void Worker::sendNext()
 {
-    if (m_reply)
+    if (m_reply || m_isOffline)
         return;
     // The token and the operation belong to one account, even if the user switches accounts at this moment.
     const Session session = m_store.session();
@@ -53,6 +53,15 @@ void Worker::abortRequest()
         m_reply->abort(); // Emits finished().
 }
 
+void Worker::setOffline(bool isOffline)
+{
+    m_isOffline = isOffline;
+    if (isOffline)
+        abortRequest();
+    else
+        sendNext();
+}
+
 /// Records the result of one attempt. If that write fails, the lease expires and the attempt is repeated.
 void Worker::handleReply(QNetworkReply &reply, const Operation &operation, const QString &accessToken)
 {
@@ -67,6 +76,14 @@ void Worker::handleReply(QNetworkReply &reply, const Operation &operation, const
         m_store.recordRetry(operation, error);
         return;
     }
+    if (std::exchange(m_losesNextResponse, false)) {
+        m_store.recordRetry(operation, u"The response was lost."_s);
+        Q_EMIT responseLost();
+        return;
+    }
+    if (reply.rawHeader("Idempotent-Replayed") == "true")
+        Q_EMIT responseReplayed();
+
     if (status / 100 == 2 && body[u"id"] == operation.entryId) {
         m_store.recordAcknowledged(operation);
         sendNext();

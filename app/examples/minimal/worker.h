@@ -22,9 +22,19 @@ public:
     /// Aborts the request in flight, if any. Its outcome is unknown, so its operation is pending again.
     void abortRequest();
 
+    /// Simulates a missing network: aborts the request in flight, and sends nothing while \p isOffline is
+    /// true.
+    void setOffline(bool isOffline);
+    /// Simulates a connection that breaks after the server has executed the next request.
+    void setLosesNextResponse(bool losesNextResponse) { m_losesNextResponse = losesNextResponse; }
+
 Q_SIGNALS:
     void storeChanged();
     void storeFailed(const QString &message);
+    /// Emitted after setLosesNextResponse() has taken effect. Later responses are handled normally.
+    void responseLost();
+    /// Emitted if the server has recognized a retry, and has not executed the operation again.
+    void responseReplayed();
 
 private:
     void handleReply(QNetworkReply &reply, const Operation &operation, const QString &accessToken);
@@ -34,6 +44,8 @@ private:
     QTimer m_timer{this};
     QNetworkAccessManager m_network{this};
     QNetworkReply *m_reply = nullptr; ///< the request in flight
+    bool m_isOffline = false;
+    bool m_losesNextResponse = false;
 };
 
 } // namespace minimal
