@@ -271,11 +271,17 @@ private Q_SLOTS:
 
     void offlineSwitchHoldsQueue()
     {
-        button(u"offline"_s)->click();
+        m_proxy->fault = Fault::WithholdResponse;
         submit(input(), u"Milk"_s);
+        WAIT_VERIFY(m_proxy->undeliveredResponseCount > 0);
+        button(u"offline"_s)->click();
+        WAIT_COMPARE(rows(), u"Milk (Pending!)");
+
+        m_proxy->fault = Fault::None;
+        m_proxy->keys.clear();
         submit(input(), u"Tea"_s);
         QTest::qWait(1500); // Includes one tick of the worker's timer.
-        QCOMPARE(rows(), u"Tea (Pending), Milk (Pending)");
+        QCOMPARE(rows(), u"Tea (Pending), Milk (Pending!)");
         QCOMPARE(m_proxy->keys, QStringList());
 
         signOut();
@@ -474,6 +480,12 @@ private Q_SLOTS:
         QCOMPARE(serverTexts(m_username), u"Milk");
         QVERIFY(m_proxy->keys.size() > 1);
         QCOMPARE(m_proxy->keys.count(m_proxy->keys.first()), m_proxy->keys.size());
+    }
+
+    void inputHasFocusAfterRestart()
+    {
+        openWindow();
+        QCOMPARE(m_window->focusWidget(), input());
     }
 
     void signOutCancelsSignIn()

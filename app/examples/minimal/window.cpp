@@ -24,6 +24,7 @@ Window::Window(const QString &databasePath, const QUrl &server) : m_server(serve
         return;
     }
     reload();
+    m_input->setFocus(); // Otherwise, Sign Out has the focus, and a typed space would click it.
     startWorker(databasePath);
 }
 
