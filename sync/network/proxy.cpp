@@ -2,17 +2,8 @@
 
 #include "sync/core/account/serveraddress.h"
 
-#include <QDeadlineTimer>
-#include <QEventLoop>
 #include <QLibrary>
-#include <QNetworkAccessManager>
-#include <QNetworkReply>
-#include <QProcess>
 #include <QRegularExpression>
-#include <QSettings>
-#include <QStandardPaths>
-#include <QThread>
-#include <QTimer>
 
 #include <algorithm>
 
@@ -21,10 +12,6 @@ using namespace Qt::StringLiterals;
 namespace daybook {
 
 namespace {
-
-constexpr std::chrono::seconds proxyScriptTimeout(5);
-/// Spares a burst of requests from reading the settings and the script for each request.
-constexpr std::chrono::seconds proxyScriptCheckInterval(2);
 
 QString proxyVariable(const QString &name)
 {
@@ -61,64 +48,11 @@ Result<QNetworkProxy> parseProxy(const QString &name, const QString &value)
                          url.password());
 }
 
-/// Returns the address of the PAC script that is enabled in the desktop's settings, or an empty string.
-QString proxyScriptAddress()
-{
-    const QString desktop = qEnvironmentVariable("XDG_CURRENT_DESKTOP");
-    if (desktop.contains("KDE"_L1)) {
-        QSettings settings(QStandardPaths::locate(QStandardPaths::GenericConfigLocation, u"kioslaverc"_s),
-                           QSettings::IniFormat);
-        settings.beginGroup(u"Proxy Settings"_s);
-        const bool usesScript = settings.value(u"ProxyType"_s).toInt() == 2;
-        return usesScript ? settings.value(u"Proxy Config Script"_s).toStringList().join(u',') : QString();
-    }
-    static const QRegularExpression gnomeDesktops(u"GNOME|MATE|Cinnamon|Pantheon"_s);
-    if (!desktop.contains(gnomeDesktops))
-        return {};
-    QProcess gsettings;
-    gsettings.start(u"gsettings"_s, {u"list-recursively"_s, u"org.gnome.system.proxy"_s});
-    gsettings.waitForFinished();
-    const QString settings = QString::fromUtf8(gsettings.readAllStandardOutput());
-    static const QRegularExpression address(u" autoconfig-url '(.*)'"_s);
-    return settings.contains(" mode 'auto'"_L1) ? address.match(settings).captured(1) : QString();
-}
-
-bool canLoadProxyScript(const QUrl &url)
-{
-    QByteArray script;
-    // An event loop on the calling thread would re-enter the transport.
-    const std::unique_ptr<QThread> thread(QThread::create([&] {
-        QNetworkAccessManager network;
-        network.setProxy(QNetworkProxy::NoProxy);
-        QEventLoop loop;
-        QNetworkReply *reply = network.get(QNetworkRequest(url));
-        QObject::connect(reply, &QNetworkReply::finished, &loop, &QEventLoop::quit);
-        QTimer::singleShot(proxyScriptTimeout, &loop, &QEventLoop::quit);
-        loop.exec();
-        if (reply->isFinished() && reply->error() == QNetworkReply::NoError)
-            script = reply->readAll();
-    }));
-    thread->start();
-    thread->wait();
-    return script.contains("FindProxyForURL");
-}
-
-Result<QNetworkProxy> systemProxy(const QUrl &url)
+QNetworkProxy systemProxy(const QUrl &url)
 {
     // libproxy 0.4 runs PAC scripts with this library. The process crashes if libproxy unloads it at exit.
     [[maybe_unused]] static const bool isPinned = QLibrary(u"javascriptcoregtk-4.0"_s, 18).load();
-    const QNetworkProxy proxy =
-        QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0, QNetworkProxy::NoProxy);
-    thread_local QDeadlineTimer nextCheck;
-    if (proxy.type() != QNetworkProxy::NoProxy || !QNetworkProxyFactory::usesSystemConfiguration() ||
-        !nextCheck.hasExpired())
-        return proxy;
-    // libproxy also reports a direct connection if it cannot load the script.
-    const QUrl script = QUrl::fromUserInput(proxyScriptAddress());
-    if (!script.isEmpty() && !canLoadProxyScript(script))
-        return Error{ErrorKind::Network, u"cannot load the proxy script %1"_s.arg(script.toDisplayString())};
-    nextCheck.setRemainingTime(proxyScriptCheckInterval);
-    return proxy;
+    return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0, QNetworkProxy::NoProxy);
 }
 
 } // namespace
