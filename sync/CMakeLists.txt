@@ -11,6 +11,7 @@ add_library(daybook_core STATIC
   core/result.h
   core/account/account.h
   core/account/accounterror.h
+  core/account/invitation.cpp core/account/invitation.h
   core/account/queuesummary.h
   core/account/serveraddress.cpp core/account/serveraddress.h
   core/account/servercertificate.h

@@ -1,6 +1,8 @@
 #include "sync/database.h"
 
 #include "sync/account/accountmanager_p.h"
+#include "sync/core/account/invitation.h"
+#include "sync/core/account/serveraddress.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/problem.h"
@@ -10,6 +12,7 @@
 #include "sync/storage/maintenance/recovery.h"
 
 #include <QFutureWatcher>
+#include <QTimer>
 
 namespace daybook {
 
@@ -58,6 +61,36 @@ RecordCounts recordCountsOf(const Database &database)
 {
     const auto counts = database.isOpen() ? database.internals().store().recordCounts() : notOpenError();
     return counts ? *counts : RecordCounts();
+}
+
+enum class SignInMode { ExistingAccount, NewAccount };
+
+/// Starts a sign-in with \p input, whose server is an address or a link.
+void startSignIn(Database &database, SignInInput input, SignInMode mode)
+{
+    Result<Invitation> link = Invitation::fromLinkOrAddress(input.server);
+    // Text around a link would hide plain HTTP from the application's own check.
+    if (link && requiresPlainHttpConsent(QUrl(link->server)) &&
+        !requiresPlainHttpConsent(QUrl(input.server.trimmed())))
+        link = Error{
+            ErrorKind::InvalidArgument,
+            errorDetail(QT_TRANSLATE_NOOP("Error", "the server must be a URL such as https://example.org"))};
+    if (!link)
+        return QTimer::singleShot(
+            0, &database, [&database, error = link.error()] { reportAccountAction(database, error); });
+    input.server = link->server;
+    input.key = link->key;
+    if (input.username.isEmpty())
+        input.username = link->username;
+    AccountManager &accounts = database.internals().accounts();
+    if (mode == SignInMode::ExistingAccount && !link->isPasswordReset())
+        return reportSignInLater(database, accounts.signIn(input));
+    // The server checks the same rules, but its error message is written for developers.
+    for (const Result<void> &checked : {checkUsername(input.username), checkNewPassword(input.password)}) {
+        if (!checked)
+            return reportAccountAction(database, checked);
+    }
+    reportSignInLater(database, accounts.signUp(input, {}, link->code));
 }
 
 } // namespace
@@ -233,17 +266,12 @@ qint64 Database::conflictCount() const { return recordCountsOf(*this).conflicts;
 
 void Database::signIn(const QString &server, const QString &username, const QString &password)
 {
-    reportSignInLater(*this, d->accounts().signIn({server, username, password}));
+    startSignIn(*this, {server, username, password}, SignInMode::ExistingAccount);
 }
 
 void Database::signUp(const QString &server, const QString &username, const QString &password)
 {
-    // The server checks the same rules, but its error message is written for developers.
-    for (const Result<void> &checked : {checkUsername(username), checkNewPassword(password)}) {
-        if (!checked)
-            return reportAccountAction(*this, checked);
-    }
-    reportSignInLater(*this, d->accounts().signUp({server, username, password}));
+    startSignIn(*this, {server, username, password}, SignInMode::NewAccount);
 }
 
 void Database::signInAs(const QString &server, const QString &accountId)

@@ -179,10 +179,18 @@ public Q_SLOTS:
     /// Signs in with a password at \p server, such as `https://example.org`, and signs out the previous
     /// account. Emits signedIn() on success. The server must have password sessions; see core-protocol.md.
     ///
-    /// Fails with the Error::code `SERVER_MOVED` if the database has this account at another address. Any
-    /// server can claim an account id, so ask the user before calling changeServer().
+    /// \p server can also be a link from `daybook-server` or Daybook. If \p username is empty, that of the
+    /// link applies. If the link has the key of a home server, the password is sent only to a server with
+    /// this key, or else the Error::code is `KEY_MISMATCH`. The key stays trusted; see
+    /// AccountOptions::certificatesPath. A link that resets a password makes \p password the new one. This
+    /// function never creates an account, so it leaves an invitation unused.
+    ///
+    /// Fails with the Error::code `SERVER_MOVED` if the database has this account with another key, or at
+    /// another address unless the link has its key. Any server can claim an account id, so ask the user
+    /// before calling changeServer().
     void signIn(const QString &server, const QString &username, const QString &password);
-    /// Creates an account, and then works like signIn(). After a lost response, repeat the call.
+    /// Creates an account, and then works like signIn(). The server must allow registration, or \p server
+    /// must be an invitation link. After a lost response, repeat the call.
     void signUp(const QString &server, const QString &username, const QString &password);
     /// Works like signIn() after the application's own sign-in, and requires AccountOptions::usesOwnTokens.
     /// Sends no request, so it also works offline. The account stays current after a restart.
@@ -206,7 +214,8 @@ public Q_SLOTS:
     /// Ends the offer of lostRecordsFound() for the current account.
     void dismissLostRecords();
     /// Moves all accounts and their unsynced changes from the address \p previous to \p next. A user with a
-    /// password must sign in again, because a session is never sent to another address.
+    /// password must sign in again, because a session is never sent to another address. If \p next is
+    /// the link of a home server, its key is trusted from then on.
     void changeServer(const QString &previous, const QString &next);
 
     /// Ends all backoffs and syncs immediately. Saves, reconnections and retries do not need this.

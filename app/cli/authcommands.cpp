@@ -444,21 +444,10 @@ void addConnectionOptions(Command command, SignInArguments &arguments)
                     arguments.allowPlainHttp);
 }
 
-Result<Invitation> parseLinkOrAddress(const QString &text)
-{
-    if (const auto invitation = Invitation::fromLink(text))
-        return *invitation;
-    if (text.contains(u'#'))
-        return Error{ErrorKind::InvalidArgument,
-                     u"the link is incomplete; copy all of it, and put it in quotes"_s};
-    TRY_ASSIGN(const QString address, parseServerOrigin(text));
-    return Invitation{address};
-}
-
 void addSessionOptions(Command command, SignInArguments &arguments)
 {
     command.addOption("--server", "URL", "The server address, or a link in quotes", arguments.invitation,
-                      parseLinkOrAddress);
+                      Invitation::fromLinkOrAddress);
     command.addOption("--username", "NAME", "The username", arguments.account.username, parseNonEmpty);
     addConnectionOptions(command, arguments);
 }
@@ -635,7 +624,7 @@ void addSetServerCommand(Command parent)
     SignInArguments &arguments = command.setHandler(runSetServer);
     command
         .addOption("URL", "", "The new address, or a link in quotes", arguments.invitation,
-                   parseLinkOrAddress)
+                   Invitation::fromLinkOrAddress)
         .required();
     command.addOption("--username", "NAME", "Select an account by username", arguments.account.username,
                       parseNonEmpty);

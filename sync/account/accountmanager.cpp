@@ -5,6 +5,7 @@
 #include "sync/account/owntokens.h"
 #include "sync/account/pendingcall.h"
 #include "sync/account/servercomparison.h"
+#include "sync/core/account/invitation.h"
 #include "sync/core/account/serveraddress.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/logging.h"
@@ -138,7 +139,9 @@ private:
             return finish(error);
         // The caller must not offer to trust a key that contradicts the link.
         finish(AccountError(
-            {ErrorKind::Rejected, u"the server does not have the key in the link"_s, keyMismatchCode}));
+            {ErrorKind::Rejected,
+             errorDetail(QT_TRANSLATE_NOOP("Error", "the server does not have the key in the link")),
+             keyMismatchCode}));
     }
 
     /// Returns true if the server has proved that it has the key that is pinned for \p account.
@@ -568,16 +571,17 @@ Result<SignInResult> AccountManager::signInAs(const QString &server, const QStri
 Result<void> AccountManager::changeAddress(const QString &previous, const QString &next)
 {
     TRY_ASSIGN(const QString from, checkedAddress(previous));
-    TRY_ASSIGN(const QString to, checkedAddress(next));
-    return d->write([&](AccountRepository &accounts, Transaction &transaction) -> Result<void> {
+    TRY_ASSIGN(const Invitation to, Invitation::fromLinkOrAddress(next));
+    TRY(d->write([&](AccountRepository &accounts, Transaction &transaction) -> Result<void> {
         TRY_ASSIGN(QList<Account> moved, accounts.serverAccounts());
         moved.removeIf([&from](const Account &account) { return account.serverOrigin != from; });
         if (moved.isEmpty())
             return Error{ErrorKind::NotFound, u"no account has the address %1"_s.arg(from)};
         for (const Account &account : std::as_const(moved))
-            TRY(accounts.changeServer(transaction, account.id, to));
+            TRY(accounts.changeServer(transaction, account.id, to.server));
         return {};
-    });
+    }));
+    return to.key.isEmpty() ? Result<void>() : trustCertificate({QUrl(to.server).authority(), to.key});
 }
 
 Result<void> AccountManager::trustCertificate(const ServerCertificate &certificate)

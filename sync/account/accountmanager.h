@@ -130,8 +130,9 @@ public:
     /// Makes the account \p serverAccountId of \p server current without a request; see Database::signInAs().
     /// The outcome is SignedIn or ServerMoved.
     Result<SignInResult> signInAs(const QString &server, const QString &serverAccountId);
-    /// Moves all accounts from the address \p previous to \p next, without their tokens. Call
-    /// Database::reload() afterward. Fails with NotFound if no account has that address.
+    /// Moves all accounts from the address \p previous to \p next, without their tokens. If \p next is a
+    /// link, pins its key. Call Database::reload() afterward. Fails with NotFound if no account has that
+    /// address.
     Result<void> changeAddress(const QString &previous, const QString &next);
     /// Trusts the key of \p certificate permanently. Call this only after the user has confirmed its
     /// fingerprint. See AccountError::untrustedCertificate and ServiceStatus::untrustedCertificate.

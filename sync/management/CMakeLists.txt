@@ -3,7 +3,6 @@
 # The value types and their messages, which the server also uses.
 add_library(daybook_credentials STATIC
   types/credential.cpp types/credential.h
-  types/invitation.cpp types/invitation.h
   types/revocation.cpp types/revocation.h
   ../internal/management/credentialmessages.cpp ../internal/management/credentialmessages.h)
 target_link_libraries(daybook_credentials PUBLIC daybook_protocol)

@@ -1,7 +1,8 @@
-#include "sync/management/types/invitation.h"
+#include "sync/core/account/invitation.h"
 
 #include "sync/core/account/serveraddress.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace daybook {
@@ -42,6 +43,20 @@ std::optional<Invitation> Invitation::fromLink(const QString &text)
         (!invitation.key.isEmpty() && !invitation.server.startsWith("https:"_L1)))
         return std::nullopt;
     return invitation;
+}
+
+Result<Invitation> Invitation::fromLinkOrAddress(const QString &text)
+{
+    if (const auto invitation = fromLink(text))
+        return *invitation;
+    if (const QString address = canonicalServerAddress(text); !address.isEmpty())
+        return Invitation{address};
+    if (text.contains(u'#'))
+        return Error{ErrorKind::InvalidArgument,
+                     QCoreApplication::translate("Error", "the link is incomplete; copy all of it")};
+    return Error{
+        ErrorKind::InvalidArgument,
+        QCoreApplication::translate("Error", "the server must be a URL such as https://example.org")};
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Global>
+#include <DaybookSync/Result>
 
 #include <QString>
 
@@ -10,7 +11,7 @@ namespace daybook {
 
 /// The content of a link with which a computer joins a server. With a code from the server's operator, it
 /// creates an account or resets a password. Without a code, it is not secret.
-struct DAYBOOKSYNC_MANAGEMENT_EXPORT Invitation
+struct DAYBOOKSYNC_EXPORT Invitation
 {
     QString server;        ///< see canonicalServerAddress()
     QString code = {};     ///< 32 lowercase hexadecimal digits, or empty; works once; never log it
@@ -24,6 +25,8 @@ struct DAYBOOKSYNC_MANAGEMENT_EXPORT Invitation
     /// Parses the last link() in \p text. Ignores the surrounding text, such as the content of a field into
     /// which the link was pasted. Returns no value if the link is incomplete, or has a key without HTTPS.
     static std::optional<Invitation> fromLink(const QString &text);
+    /// Works like fromLink(), but also accepts the address of a server. Fails with InvalidArgument.
+    static Result<Invitation> fromLinkOrAddress(const QString &text);
 };
 
 } // namespace daybook
