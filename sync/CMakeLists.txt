@@ -25,6 +25,7 @@ add_library(daybook_core STATIC
   internal/filesystem.cpp internal/filesystem.h
   internal/logging.cpp internal/logging.h
   internal/outputcheck.cpp internal/outputcheck.h
+  internal/problemtext.cpp internal/problemtext.h
   internal/text.cpp internal/text.h
   internal/textsearch.cpp internal/textsearch.h
   internal/locks/databaselock.cpp internal/locks/databaselock.h

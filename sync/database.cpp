@@ -5,6 +5,7 @@
 #include "sync/core/account/serveraddress.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/errordetail.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/protocol/problem.h"
 #include "sync/internal/protocol/sessionmessages.h"
 #include "sync/maintenancethread.h"
@@ -234,14 +235,17 @@ bool Database::isSyncing() const { return d->status().isBusy; }
 
 QString Database::syncError() const
 {
-    if (const ServiceStatus status = d->status(); !status.lastErrorCode.isEmpty())
-        return status.lastErrorDetail.isEmpty() ? status.lastErrorCode : status.lastErrorDetail;
+    const ServiceStatus status = d->status();
+    if (status.lastErrorCode == "NO_TOKEN"_L1 && !status.lastErrorDetail.isEmpty())
+        return status.lastErrorDetail; // The reason of TokenRequest::fail() is written for the user.
+    if (!status.lastErrorCode.isEmpty())
+        return syncFailureText(status.lastErrorCode, status.lastErrorDetail);
     const auto invalid = invalidRecords();
     if (!invalid || invalid->isEmpty())
         return {};
     const InvalidRecord &first = invalid->constFirst();
-    return errorDetail(QT_TRANSLATE_NOOP("Error", "a change in %1 needs a newer version of the application, "
-                                                  "or violates the rule \"feed-page\" or \"versions\": %2"))
+    return errorDetail(QT_TRANSLATE_NOOP("Error", "A change in %1 needs a newer version of the application, "
+                                                  "or violates the rule \"feed-page\" or \"versions\": %2."))
         .arg(first.collection, first.detail);
 }
 

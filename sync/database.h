@@ -159,7 +159,8 @@ public:
     bool isOnline() const; ///< true if the server has responded to the last request
     bool isSyncing() const;
     /// Returns why the last request has failed, or else the problem of one of the invalidRecords(), or else
-    /// an empty string.
+    /// an empty string. The text consists of translated sentences for the user. The reason that the server or
+    /// the network has given follows in parentheses. See also TokenRequest::fail().
     QString syncError() const;
     bool isWorkingOffline() const;
 

@@ -33,7 +33,9 @@ struct TokenRequest::Response
 void TokenRequest::provide(const QString &token) const
 {
     if (!isHeaderToken(token))
-        fail(u"the token must consist of printable ASCII characters without spaces; omit \"Bearer\""_s);
+        fail(errorDetail(QT_TRANSLATE_NOOP(
+            "Error",
+            "The token must consist of printable ASCII characters without spaces. Omit \"Bearer\".")));
     else if (m_response)
         m_response->set({TokenResult::Kind::Token, token, {}});
 }
@@ -57,7 +59,7 @@ OwnTokens::OwnTokens(QString accountId, std::function<void(const TokenRequest &)
 {
     m_timeout.setSingleShot(true);
     m_timeout.callOnTimeout([this] {
-        m_request.fail(errorDetail(QT_TRANSLATE_NOOP("Error", "the sign-in has provided no token in time")));
+        m_request.fail(errorDetail(QT_TRANSLATE_NOOP("Error", "The sign-in has provided no token in time.")));
     });
 }
 
@@ -73,7 +75,7 @@ void OwnTokens::requestTokenAfterRejection(const QString &accessToken, Handler h
     const TokenRequest request = start(accessToken);
     if (std::exchange(m_isReplacementUntested, false))
         request.fail(
-            errorDetail(QT_TRANSLATE_NOOP("Error", "the server has rejected a new token; sign in again")));
+            errorDetail(QT_TRANSLATE_NOOP("Error", "The server has rejected a new token. Sign in again.")));
     else
         m_deliver(request);
 }

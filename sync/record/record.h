@@ -48,8 +48,9 @@ struct DAYBOOKSYNC_EXPORT Record
     /// The fields in which the user must choose a side while the state is SyncState::Conflict. The list is
     /// empty if one side deleted the record.
     QStringList conflictingFields = {};
-    QString rejectionReason = {}; ///< the explanation, often the server's, in SyncState::NeedsAttention
-    AccountId account = {};       ///< the account from which the record was read
+    /// The explanation in SyncState::NeedsAttention, in the form of Database::syncError().
+    QString rejectionReason = {};
+    AccountId account = {}; ///< the account from which the record was read
     /// The records to which the references refer, by field name. If one of them is missing, rejected or in
     /// conflict with a deletion, the state is SyncState::NeedsAttention, with the code `BROKEN_REFERENCE`.
     QMap<QString, ReferencedRecord> references = {};

@@ -15,7 +15,6 @@ add_library(daybook_widgets STATIC
   widgetbinding.cpp widgetbinding.h
   ../internal/texts/attempttext.cpp ../internal/texts/attempttext.h
   ../internal/texts/faulttext.cpp ../internal/texts/faulttext.h
-  ../internal/texts/problemtext.cpp ../internal/texts/problemtext.h
   ../internal/texts/timetext.cpp ../internal/texts/timetext.h
   ../internal/widgets/accessibility.cpp ../internal/widgets/accessibility.h
   ../internal/widgets/elidedlabel.cpp ../internal/widgets/elidedlabel.h

@@ -1,6 +1,6 @@
 #include "sync/widgets/syncbadgedelegate.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/itemmodels/recordmodel.h"
@@ -168,11 +168,15 @@ bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (text.isEmpty()) {
         if (const std::optional<Badge> shown = badge(index))
             text = badgeToolTip(shown->status, systemClock().now());
-        if (index.data(RecordModel::SyncStatusRole).canConvert<SyncStatus>()) {
-            const bool isWaiting = !index.data(RecordModel::WaitingForRole).toString().isEmpty();
-            const int detailRole = isWaiting ? RecordModel::SyncTextRole : RecordModel::SyncErrorRole;
-            text = (text + u'\n' + index.data(detailRole).toString()).trimmed();
-        }
+        // The model's text adds the server's reason, but lacks the explanation of a restored deletion.
+        const QVariant status = index.data(RecordModel::SyncStatusRole);
+        const QString error = index.data(RecordModel::SyncErrorRole).toString();
+        if (status.canConvert<SyncStatus>() && !error.isEmpty() &&
+            status.value<SyncStatus>().errorCode != clientcode::lostByServer)
+            text = error;
+        else if (status.canConvert<SyncStatus>() &&
+                 !index.data(RecordModel::WaitingForRole).toString().isEmpty())
+            text += u'\n' + index.data(RecordModel::SyncTextRole).toString();
     }
     if (!text.isEmpty())
         text = u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());

@@ -1,5 +1,6 @@
 #include "sync/database.h"
 #include "sync/databaseinternals.h"
+#include "sync/internal/problemtext.h"
 #include "sync/itemmodels/recordeditor.h"
 #include "sync/storage/maintenance/lostrecords.h"
 #include "sync/storage/snapshots/snapshotfolder.h"
@@ -207,10 +208,55 @@ private Q_SLOTS:
         editor.setCollection(notes.name);
         editor.setValue(u"text"_s, u"spam"_s);
         QVERIFY(editor.submit());
-        WAIT_COMPARE(editor.syncError(), u"No spam, please.");
+        WAIT_VERIFY(editor.syncError().endsWith(u"(No spam, please.)"));
+        QVERIFY(editor.syncError().contains(problemText(u"VALIDATION_FAILED"_s).reason));
         editor.setValue(u"text"_s, u"ham"_s);
         QVERIFY(editor.retry());
         WAIT_COMPARE(texts(*m_database), u"ham");
+    }
+
+    void errorsAreSentences_data()
+    {
+        QTest::addColumn<QByteArray>("error");
+        QTest::addColumn<QString>("expected");
+        QTest::addColumn<bool>("isRejected");
+        const auto reason = [](const QString &code) { return problemText(code).reason; };
+        QTest::newRow("rejection") << "403, 'FORBIDDEN'"_ba << reason(u"FORBIDDEN"_s) << true;
+        QTest::newRow("unknown code") << "403, 'NOT_TODAY'"_ba << u"NOT_TODAY"_s << true;
+        QTest::newRow("server error") << "500, 'INTERNAL_ERROR'"_ba << reason(u"INTERNAL_ERROR"_s) << false;
+        QTest::newRow("session") << "401, 'UNAUTHENTICATED'"_ba << reason(u"UNAUTHENTICATED"_s) << false;
+    }
+
+    void errorsAreSentences()
+    {
+        QFETCH(const QByteArray, error);
+        QFETCH(const QString, expected);
+        QFETCH(const bool, isRejected);
+        m_database.reset();
+        QVERIFY(QFile::remove(path()));
+        QVERIFY(m_server.emplace().start("raise Problem(" + error + ", '')"));
+        const User user = createUser(u"ann"_s);
+        m_tokens = {user.token};
+        restart();
+        // After a 401, the request for the next token stays open.
+        connect(&*m_database, &Database::tokenRequested, this, [this] { m_tokens.clear(); });
+        m_database->signInAs(server(), user.id);
+        QStringList errors;
+        const QObject receiver;
+        connect(&*m_database, &Database::statusChanged, &receiver,
+                [&] { errors += m_database->syncError(); });
+        RecordEditor editor(&*m_database);
+        editor.setCollection(notes.name);
+        editor.setValue(u"text"_s, u"a"_s);
+        QVERIFY(editor.submit());
+        WAIT_VERIFY(!errors.filter(expected).isEmpty());
+        if (isRejected) {
+            WAIT_VERIFY(editor.syncError().contains(expected));
+            errors += editor.syncError();
+        }
+        errors.removeAll(QString());
+        for (const QString &text : std::as_const(errors))
+            QVERIFY2(text.contains(u' ') && text.endsWith(u'.'), qPrintable(text));
     }
 
     void reportsInvalidRecordAndRepairKeepsRecords()

@@ -1,6 +1,6 @@
 #include "ui/account/downloaddialog.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/presentation/syncblocker.h"
 

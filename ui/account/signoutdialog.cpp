@@ -1,6 +1,6 @@
 #include "ui/account/signoutdialog.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/widgets/dialogsize.h"

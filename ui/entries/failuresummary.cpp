@@ -1,6 +1,6 @@
 #include "ui/entries/failuresummary.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
 

@@ -1,7 +1,7 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include "models/items/datewatcher.h"
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/elidedlabel.h"

@@ -1,6 +1,6 @@
 #include "ui/presentation/syncblocker.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 
 #include <DaybookSync/Operation>
 #include <DaybookSync/SyncBadge>

@@ -1,7 +1,7 @@
 #include "app/controllers/diagnostics/diagnosticrows.h"
 
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/attempttext.h"
-#include "sync/internal/texts/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 
 #include <DaybookSync/Operation>

@@ -1,6 +1,6 @@
 #include "sync/internal/texts/attempttext.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/themedicon.h"
 

@@ -1,6 +1,7 @@
 #include "sync/storage/tables/storecontext.h"
 
 #include "sync/internal/errordetail.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/reference.h"
 #include "sync/storage/queue/coalescing.h"
@@ -172,8 +173,8 @@ Result<Record> StoreContext::completeRecord(Record record, const ReferenceReader
     record.account = account.id;
     if (record.sync.state == SyncState::NeedsAttention) {
         TRY_ASSIGN(const auto unfinished, queue.unfinishedOperations(record.id));
-        const QString detail = unfinished.value(0).lastErrorDetail;
-        record.rejectionReason = detail.isEmpty() ? record.sync.errorCode : detail;
+        if (const Operation head = unfinished.value(0); !head.lastErrorCode.isEmpty())
+            record.rejectionReason = syncFailureText(head.lastErrorCode, head.lastErrorDetail);
     }
     if (hasReferences)
         TRY(references.complete(record));

@@ -1,6 +1,6 @@
 #include "sync/internal/texts/attempttext.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"

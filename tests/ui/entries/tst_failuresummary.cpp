@@ -1,4 +1,4 @@
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"

@@ -1,6 +1,6 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/widgets/syncbadge.h"
 #include "tests/support/fakeclock.h"

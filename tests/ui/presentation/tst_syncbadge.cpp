@@ -1,5 +1,5 @@
+#include "sync/internal/problemtext.h"
 #include "sync/internal/protocol/problem.h"
-#include "sync/internal/texts/problemtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/record/operation.h"

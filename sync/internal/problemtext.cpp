@@ -1,7 +1,8 @@
-#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/problemtext.h"
 
-#include <QGuiApplication>
+#include <QCoreApplication>
 
+#include <algorithm>
 #include <array>
 
 namespace daybook {
@@ -165,6 +166,7 @@ constexpr std::array problemTextRows = {
                    QT_TRANSLATE_NOOP("ProblemText", "the server certificate has changed"), certificateAdvice},
     ProblemTextRow{"STORE_FAILED", QT_TRANSLATE_NOOP("ProblemText", "the database cannot be read"),
                    QT_TRANSLATE_NOOP("ProblemText", "Check that the data folder exists and is writable.")},
+    ProblemTextRow{"NO_TOKEN", QT_TRANSLATE_NOOP("ProblemText", "no access token is available"), noAdvice},
     ProblemTextRow{"ABORTED", QT_TRANSLATE_NOOP("ProblemText", "the attempt was interrupted on this device"),
                    noAdvice},
 };
@@ -185,9 +187,31 @@ ProblemText problemText(const QString &code)
     return {code, translateProblem(correctAdvice)};
 }
 
+QString syncFailureText(const QString &code, const QString &detail)
+{
+    const bool isKnown = std::ranges::any_of(
+        problemTextRows, [&code](const ProblemTextRow &row) { return code == QLatin1StringView(row.code); });
+    const ProblemText problem =
+        isKnown
+            ? problemText(code)
+            : ProblemText{
+                  QCoreApplication::translate("ProblemText", "the server reported the error %1").arg(code),
+                  {}};
+    QStringList parts{QCoreApplication::translate("ProblemText", "Syncing failed: %1.").arg(problem.reason)};
+    if (!problem.advice.isEmpty())
+        parts += problem.advice;
+    // The detail of an incompatible server repeats the advice.
+    if (!detail.isEmpty() && detail != code && code != "INCOMPATIBLE_SERVER"_L1)
+        parts += u"(%1)"_s.arg(detail);
+    return parts.join(u' ');
+}
+
 QString withApplicationName(QString text)
 {
-    return text.replace("%1"_L1, QGuiApplication::applicationDisplayName());
+    // The core module does not link Qt GUI, which defines this property.
+    const QCoreApplication *application = QCoreApplication::instance();
+    const QString name = application ? application->property("applicationDisplayName").toString() : QString();
+    return text.replace("%1"_L1, name.isEmpty() ? QCoreApplication::applicationName() : name);
 }
 
 } // namespace daybook
