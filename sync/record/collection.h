@@ -45,6 +45,10 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// `history_of_record`, `invalid_records`, `meta`, `offline_operations`, `operation_attempts`,
     /// `record_history`, `record_tombstones`, `server_checkpoints`, and all that start with `operations_` or
     /// `sqlite_`.
+    ///
+    /// `daybook-server` reserves `entries`, in which it rejects the records of other applications. It also
+    /// reads or writes `trackers`, `tracker_settings`, `settings`, `reading_targets` and
+    /// `replaced_definitions`; see "Reserved collections" in protocol.md.
     QString name;
     QList<Field> fields = {};
     /// Lists of field names for which the local database keeps an index. An index starts with the account and

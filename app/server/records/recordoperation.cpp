@@ -3,6 +3,8 @@
 #include "app/server/common/crypto.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fingerprint.h"
+#include "sync/internal/protocol/jsonreader.h"
+#include "sync/internal/protocol/membernames.h"
 
 #include <algorithm>
 
@@ -61,6 +63,21 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
     return content;
 }
 
+/// Names \p collection in a \p problem with the fields of a record, if the server describes that collection.
+/// Another application may have chosen the same name.
+Problem withReservedName(Problem problem, const Collection &collection)
+{
+    const auto isFieldError = [](const ValidationError &error) {
+        return error.pointer.startsWith(jsonPointerSegment(member::fields));
+    };
+    if (!collection.fields.isEmpty() && std::ranges::any_of(problem.errors, isFieldError))
+        problem.detail =
+            QStringLiteral("The collection \"%1\" is reserved for Daybook's own records, and this record is "
+                           "not valid in it. Other applications must use another name.")
+                .arg(collection.name);
+    return problem;
+}
+
 } // namespace
 
 QByteArray RecordOperation::fingerprintWith(const Fields &fields) const
@@ -73,9 +90,11 @@ Decoded<RecordOperation> parseRecordOperation(const Collection &collection, Oper
                                               const JsonValue *parsedBody)
 {
     TRY_ASSIGN(const QByteArray key, parseIdempotencyKey(request));
-    TRY_ASSIGN(const RecordRequest body, parseRecordBody(collection, type, request, parsedBody));
+    const Decoded<RecordRequest> body = parseRecordBody(collection, type, request, parsedBody);
+    if (!body)
+        return withReservedName(body.error(), collection);
 
-    RecordOperation operation{key, collection, body, {}};
+    RecordOperation operation{key, collection, *body, {}};
     if (type != OperationType::Create) {
         operation.request.id = pathId;
         operation.expectedVersion = parseIfMatch(request);
