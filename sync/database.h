@@ -203,8 +203,9 @@ public Q_SLOTS:
     /// in the file until its next sign-in.
     void signOut();
     /// Signs out, and erases the account's records from the file and its snapshots in the background. Fails
-    /// with Stale and changes nothing if the account has unsynced changes. The damagedDatabaseFiles() stay,
-    /// because they cannot be edited, and may have the last copy of other accounts' records.
+    /// with Stale and changes nothing if the account has unsynced changes. Damaged files stay next to the
+    /// database `NAME.sqlite` as `NAME-damaged-*`, because they cannot be edited, and may have the last copy
+    /// of other accounts' records.
     void removeAccountData();
     /// Moves the records that were saved without an account into the current account, in the background. Also
     /// moves those of an account that the server has lost, if the current account has taken its username.

@@ -16,7 +16,7 @@ enum class ErrorKind {
     InvalidArgument,  ///< any other invalid input
     NotFound,         ///< the record, operation or account does not exist locally
     Stale,            ///< the row was changed concurrently
-    Canceled,         ///< the caller canceled the task; see Progress
+    Canceled,         ///< the caller canceled the task
     StoreUnavailable, ///< the database file or its folder cannot be opened or created
     StoreReadOnly,    ///< the database file, its folder or the file system is read-only
     StoreBusy,        ///< another connection held the write lock beyond the busy timeout
@@ -57,7 +57,7 @@ namespace storecode {
 
 /// The system could not read or write a file. The content may be intact. The kind is StoreUnavailable.
 constexpr QLatin1StringView ioError("IO_ERROR");
-/// The database was opened only for reading. See Connection::checkWritable(). The kind is DiskFull.
+/// The database was opened only for reading, because the disk was full. The kind is DiskFull.
 constexpr QLatin1StringView openedOnFullDisk("OPENED_ON_FULL_DISK");
 /// The file has the schema of an earlier major version, and was not modified.
 constexpr QLatin1StringView tooOld("DATABASE_TOO_OLD");

@@ -63,7 +63,7 @@ struct DAYBOOKSYNC_EXPORT Collection
     QList<DerivedField> derivedFields = {};
     /// Set this function if a record can stand in for a record with another id. It returns that id, or a null
     /// id. When the revisions of the deleted record with \p fields are purged, that id gets a local
-    /// tombstone, so that RecordStore::idStates() reports it as deleted. It can be called in any thread.
+    /// tombstone, so that Database::create() treats it as deleted. It can be called in any thread.
     RecordId (*aliasId)(const Fields &fields) = nullptr;
 
     /// Returns the description of the field \p fieldName, or null if there is none.

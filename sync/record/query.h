@@ -43,7 +43,7 @@ public:
         Greater,
         GreaterOrEqual,
         In,                ///< equals an element of a list
-        EqualIgnoringCase, ///< for text; see foldCase()
+        EqualIgnoringCase, ///< for text, with Unicode case folding
         Contains,          ///< a set of texts has this element
     };
     Q_ENUM(Operator)

@@ -11,9 +11,9 @@ struct DatabaseHandle;
 struct DAYBOOKSYNC_EXPORT Schema
 {
     QList<Collection> collections;
-    /// Optional. Called in the sync thread when an account from carryAccount() has read the change feed, and
-    /// before it sends anything. Returns the ids of the records that it has changed. After an error or a
-    /// crash, it is called again.
+    /// Optional. Daybook uses this function to upgrade the data of its earlier versions. Called in the sync
+    /// thread when such an account has read the change feed, and before it sends anything. Returns the ids of
+    /// the records that it has changed. After an error or a crash, it is called again.
     std::function<Result<QList<RecordId>>(const DatabaseHandle &)> reviseCarriedChanges = {};
 
     /// Returns the collection \p name, or null if there is none.

@@ -12,7 +12,8 @@ namespace daybook {
 /// unreachable, or the user has deleted the entry; libsecret reports these cases in the same way.
 inline constexpr QLatin1StringView keychainLockedCode{"KEYCHAIN_LOCKED"};
 
-/// The Error::code if the server does not have SignInInput::key. No request was sent.
+/// The Error::code if the server does not have the key in the link that was passed to Database::signIn() or
+/// Database::signUp(). No request was sent.
 inline constexpr QLatin1StringView keyMismatchCode{"KEY_MISMATCH"};
 
 /// The error of a request for an account.
@@ -40,7 +41,8 @@ struct AccountError : Error
     Field field = Field::None; ///< for InvalidField; the first one if the server rejected several
     QString serverReason;      ///< the server's explanation in English, for the field if there is one
     std::optional<Milliseconds> retryAfter;
-    /// Set if the request was not sent because of this certificate. See AccountManager::trustCertificate().
+    /// Set if the request was not sent because of this certificate. To trust the key of a home server, pass
+    /// its link to Database::signIn().
     std::optional<ServerCertificate> untrustedCertificate;
 
     bool operator==(const AccountError &) const = default;
