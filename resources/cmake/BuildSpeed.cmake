@@ -71,7 +71,6 @@ function(daybook_add_moc)
     set_source_files_properties(${combined} PROPERTIES
       OBJECT_DEPENDS "${outputs}" SKIP_AUTOGEN ON SKIP_UNITY_BUILD_INCLUSION ON)
     target_sources(${target} PRIVATE ${combined})
-    set_target_properties(${target} PROPERTIES AUTOMOC OFF) # A project that embeds Daybook may enable it globally.
   endforeach()
 endfunction()
 

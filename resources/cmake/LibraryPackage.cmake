@@ -37,7 +37,7 @@ function(daybook_add_module name)
   add_library(DaybookSync::${name} ALIAS ${target})
   add_dependencies(${target} ${ARGN})
   set_target_properties(${target} PROPERTIES
-    AUTOMOC OFF EXPORT_NAME ${name} LINKER_LANGUAGE CXX SOVERSION 3 VERSION ${package_version})
+    EXPORT_NAME ${name} LINKER_LANGUAGE CXX SOVERSION 3 VERSION ${package_version})
   target_compile_features(${target} PUBLIC cxx_std_20)
   target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_BINARY_DIR}/include>)
   if(DAYBOOK_SANITIZE)

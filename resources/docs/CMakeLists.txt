@@ -1,7 +1,7 @@
 # Adds the targets that run Doxygen:
 #   daybooksync_docs   writes the reference of the library's public API to <build folder>/reference/html
 #   docs               also writes the reference of all modules to <build folder>/docs/html, unless the build has only the
-#                      library. A project that embeds Daybook does not get this target, because it may use the name itself.
+#                      library
 find_package(Doxygen QUIET)
 
 # daybook_add_docs(<target> <input>...)
@@ -63,9 +63,7 @@ block()
   add_dependencies(daybooksync_docs daybooksync_docs_input)
 endblock()
 
-if(NOT PROJECT_IS_TOP_LEVEL)
-  return()
-elseif(DAYBOOK_LIBRARY_ONLY)
+if(DAYBOOK_LIBRARY_ONLY)
   add_custom_target(docs)
 else()
   set(DOXYGEN_PROJECT_NAME Daybook)

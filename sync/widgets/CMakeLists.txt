@@ -28,9 +28,12 @@ add_library(daybook_widgets STATIC
   ../internal/widgets/secondarytextdelegate.cpp ../internal/widgets/secondarytextdelegate.h
   ../internal/widgets/themedicon.cpp ../internal/widgets/themedicon.h
   ../internal/widgets/treerows.cpp ../internal/widgets/treerows.h
-  ../internal/widgets/widgetutils.cpp ../internal/widgets/widgetutils.h
-  daybooksyncwidgets.qrc)
+  ../internal/widgets/widgetutils.cpp ../internal/widgets/widgetutils.h)
 target_link_libraries(daybook_widgets PUBLIC daybook_client Qt6::Concurrent Qt6::Widgets)
-set_target_properties(daybook_widgets PROPERTIES AUTORCC ON)
+# With AUTORCC, CMake 3.25 can evaluate $<TARGET_OBJECTS> before it has added the generated source.
+set(resources "")
+qt_add_resources(resources daybooksyncwidgets.qrc)
+target_sources(daybook_widgets PRIVATE ${resources})
+set_source_files_properties(${resources} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 daybook_add_moc(daybook_widgets)
 daybook_use_pch(widgets daybook_widgets)

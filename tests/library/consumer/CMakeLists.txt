@@ -1,21 +1,21 @@
-# A separate project that uses the library in the way that METHOD names. See ../install.
+# An ordinary Qt project, which starts with the sample of the tutorial. ../install derives its variants.
 cmake_minimum_required(VERSION 3.25)
-project(consumer LANGUAGES CXX)
+project(myapp LANGUAGES CXX)
 
-add_custom_target(docs) # The library must not define a target with this name.
+set(CMAKE_AUTOMOC ON)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 
-if(METHOD STREQUAL add_subdirectory)
-  add_subdirectory(${DAYBOOK_SOURCE} daybook)
-elseif(METHOD STREQUAL FetchContent)
-  include(FetchContent)
-  FetchContent_Declare(daybook SOURCE_DIR ${DAYBOOK_SOURCE})
-  FetchContent_MakeAvailable(daybook)
-else()
-  find_package(DaybookSync 3.0 REQUIRED COMPONENTS Management Widgets)
-endif()
-if(CMAKE_UNITY_BUILD OR CMAKE_BUILD_TYPE OR CMAKE_CXX_COMPILER_LAUNCHER OR CMAKE_RUNTIME_OUTPUT_DIRECTORY)
+include(FetchContent)
+FetchContent_Declare(daybook GIT_REPOSITORY ${DAYBOOK_URL} GIT_TAG main)
+FetchContent_MakeAvailable(daybook)
+
+add_executable(myapp main.cpp)
+target_link_libraries(myapp PRIVATE DaybookSync::Widgets)
+
+if(CMAKE_UNITY_BUILD OR CMAKE_BUILD_TYPE OR CMAKE_CXX_COMPILER_LAUNCHER OR CMAKE_RUNTIME_OUTPUT_DIRECTORY OR NOT CMAKE_AUTOMOC)
   message(FATAL_ERROR "Daybook has changed the settings of this project.")
 endif()
+add_custom_target(docs) # The library must not define a target with this name.
 
 # Including all public headers shows that none of them needs a private one.
 file(STRINGS ${DAYBOOK_SOURCE}/sync/publicheaders.txt includes REGEX "^[a-z]")
@@ -23,7 +23,9 @@ list(TRANSFORM includes REPLACE "^.* " "")
 list(TRANSFORM includes REPLACE "(.+)" "#include <DaybookSync/\\1>\n")
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.h ${includes})
 
-add_executable(consumer main.cpp)
-target_include_directories(consumer PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-target_link_libraries(consumer PRIVATE DaybookSync::Management DaybookSync::Widgets)
-target_compile_definitions(consumer PRIVATE TRANSLATIONS_DIR="${DaybookSync_TRANSLATIONS_DIR}")
+target_include_directories(myapp PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_compile_definitions(myapp PRIVATE TRANSLATIONS_DIR="${DaybookSync_TRANSLATIONS_DIR}")
+if(USES_MANAGEMENT)
+  target_link_libraries(myapp PRIVATE DaybookSync::Management)
+  target_compile_definitions(myapp PRIVATE USES_MANAGEMENT)
+endif()
