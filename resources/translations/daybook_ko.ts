@@ -1071,20 +1071,8 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>서버는 https://example.org 같은 URL이어야 합니다</translation>
     </message>
     <message>
-        <source>the sign-in has provided no token in time</source>
-        <translation>로그인에서 제한 시간 안에 토큰을 제공하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>the server has rejected a new token; sign in again</source>
-        <translation>서버가 새 토큰을 거부했습니다. 다시 로그인하세요</translation>
-    </message>
-    <message>
         <source>this device has the account at %1; use that address, or confirm that the server has moved</source>
         <translation>이 기기에는 이 계정이 %1 주소로 저장되어 있습니다. 그 주소를 사용하거나 서버가 이전되었음을 확인하세요</translation>
-    </message>
-    <message>
-        <source>a change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot; or &quot;versions&quot;: %2</source>
-        <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 또는 &quot;versions&quot; 규칙을 위반합니다: %2</translation>
     </message>
     <message>
         <source>%1 is not a readable certificate; choose the root certificate of the server&apos;s authority, such as root.crt</source>
@@ -1093,6 +1081,30 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>%1 is in use on another computer; quit the application there, or choose a folder on this computer</source>
         <translation>%1 파일을 다른 컴퓨터에서 사용 중입니다. 그 컴퓨터에서 애플리케이션을 종료하거나 이 컴퓨터의 폴더를 선택하세요</translation>
+    </message>
+    <message>
+        <source>the server does not have the key in the link</source>
+        <translation>서버에 링크의 키가 없습니다</translation>
+    </message>
+    <message>
+        <source>The token must consist of printable ASCII characters without spaces. Omit &quot;Bearer&quot;.</source>
+        <translation>토큰은 공백 없이 출력 가능한 ASCII 문자로만 구성되어야 합니다. &quot;Bearer&quot;는 생략하세요.</translation>
+    </message>
+    <message>
+        <source>The sign-in has provided no token in time.</source>
+        <translation>로그인에서 제한 시간 안에 토큰을 제공하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The server has rejected a new token. Sign in again.</source>
+        <translation>서버가 새 토큰을 거부했습니다. 다시 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>the link is incomplete; copy all of it</source>
+        <translation>링크가 불완전합니다. 전체를 복사하세요</translation>
+    </message>
+    <message>
+        <source>A change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot; or &quot;versions&quot;: %2.</source>
+        <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 또는 &quot;versions&quot; 규칙을 위반합니다: %2.</translation>
     </message>
 </context>
 <context>
@@ -3270,6 +3282,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>If the server has a new address, paste its link into Account &gt; Change Server Address.</source>
         <translation>서버 주소가 바뀌었다면 계정 &gt; 서버 주소 변경에 새 링크를 붙여 넣으세요.</translation>
+    </message>
+    <message>
+        <source>no access token is available</source>
+        <translation>사용할 수 있는 액세스 토큰이 없습니다</translation>
+    </message>
+    <message>
+        <source>the server reported the error %1</source>
+        <translation>서버가 %1 오류를 보고했습니다</translation>
+    </message>
+    <message>
+        <source>Syncing failed: %1.</source>
+        <translation>동기화 실패: %1.</translation>
     </message>
 </context>
 <context>
