@@ -75,6 +75,14 @@ set_source_files_properties(units/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLU
 # The headers of muparser define macros.
 set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
+# Converts the records of Daybook 2.0 and earlier. The server uses this library too.
+add_library(daybook_conversion STATIC
+  conversion/knowndefinitions.cpp conversion/knowndefinitions.h
+  conversion/version2converter.cpp conversion/version2converter.h
+  conversion/version2rules.cpp conversion/version2rules.h
+  conversion/version2tracker.cpp conversion/version2tracker.h)
+target_link_libraries(daybook_conversion PUBLIC daybook_tracker PRIVATE daybook_protocol)
+
 if(DAYBOOK_SERVER_ONLY)
   return()
 endif()
@@ -159,15 +167,7 @@ target_link_libraries(daybook_importexport PUBLIC daybook_entrystore daybook_for
 file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)
 qt_add_resources(daybook_importexport profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
 
-# Converts the records of Daybook 2.0 and earlier. The server uses this library too.
-add_library(daybook_conversion STATIC
-  conversion/knowndefinitions.cpp conversion/knowndefinitions.h
-  conversion/version2converter.cpp conversion/version2converter.h
-  conversion/version2rules.cpp conversion/version2rules.h
-  conversion/version2tracker.cpp conversion/version2tracker.h)
-target_link_libraries(daybook_conversion PUBLIC daybook_tracker PRIVATE daybook_protocol)
-
-# Reads the client databases of those versions.
+# Reads the client databases of Daybook 2.0 and earlier.
 add_library(daybook_oldfiles STATIC
   conversion/earlierschemas.cpp conversion/earlierschemas.h
   conversion/exportcopies.cpp conversion/exportcopies.h

@@ -247,6 +247,10 @@ add_test(NAME web_types COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/check
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME completion COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/integration/completion ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME tutorial_commands COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/commands ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+# The container image and the tutorial use this configuration. A library that it omits would otherwise fail only at the link step.
+add_test(NAME server_only COMMAND ${CMAKE_COMMAND} --fresh -S ${PROJECT_SOURCE_DIR} -B server-only -G ${CMAKE_GENERATOR}
+  -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} "-DCMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH}" -DDAYBOOK_SERVER_ONLY=ON
+  -DCMAKE_LINK_LIBRARIES_ONLY_TARGETS=ON)
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 set(check_version3 ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/version3/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
