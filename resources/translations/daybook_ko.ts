@@ -1106,6 +1106,42 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>A change in %1 needs a newer version of the application, or violates the rule &quot;feed-page&quot; or &quot;versions&quot;: %2.</source>
         <translation>%1의 변경 사항에 더 새로운 버전의 애플리케이션이 필요하거나, 변경 사항이 &quot;feed-page&quot; 또는 &quot;versions&quot; 규칙을 위반합니다: %2.</translation>
     </message>
+    <message>
+        <source>the %1 must be the id of a record</source>
+        <translation>%1 값은 레코드의 ID여야 합니다</translation>
+    </message>
+    <message>
+        <source>the %1 closes a cycle of required references, so the server could not receive any of these records first</source>
+        <translation>%1 값이 필수 참조의 순환을 만들어 서버가 어느 레코드도 먼저 받을 수 없습니다</translation>
+    </message>
+    <message>
+        <source>the %1 has been deleted on another device</source>
+        <translation>%1 항목이 다른 기기에서 삭제되었습니다</translation>
+    </message>
+    <message>
+        <source>the server has rejected the %1</source>
+        <translation>서버가 %1 항목을 거부했습니다</translation>
+    </message>
+    <message>
+        <source>the %1 cannot be synced</source>
+        <translation>%1 항목을 동기화할 수 없습니다</translation>
+    </message>
+    <message>
+        <source>the %1 does not exist</source>
+        <translation>%1 항목이 없습니다</translation>
+    </message>
+    <message>
+        <source>the %1 has been discarded</source>
+        <translation>%1 항목이 폐기되었습니다</translation>
+    </message>
+    <message>
+        <source>the %1 has been deleted</source>
+        <translation>%1 항목이 삭제되었습니다</translation>
+    </message>
+    <message>
+        <source>The record needs attention: %1.</source>
+        <translation>이 레코드에 조치가 필요합니다: %1.</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
@@ -4415,6 +4451,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The server has a newer version of the entry, which this device cannot read.</source>
         <translation>서버에 이 기기에서 읽을 수 없는 더 새로운 버전의 기록이 있습니다.</translation>
+    </message>
+    <message>
+        <source>The entry refers to a record that is missing or cannot be synced.</source>
+        <translation>이 기록이 참조하는 레코드가 없거나 동기화할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Correct or restore that record, or choose another one.</source>
+        <translation>해당 레코드를 수정 또는 복원하거나 다른 레코드를 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -9079,6 +9123,10 @@ Last error: %2 %3</source>
     <message>
         <source>Outdated</source>
         <translation>이전 버전</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>%1 대기 중</translation>
     </message>
 </context>
 <context>

@@ -26,8 +26,9 @@ private Q_SLOTS:
     void initTestCase()
     {
         QVERIFY(m_server.start(
-            "if 'site' in fields and not db.execute('SELECT 1 FROM records WHERE id = ? AND fields NOTNULL', "
-            "[fields['site']]).fetchone(): raise Problem(422, 'VALIDATION_FAILED')"));
+            "require('site' not in fields or sqlite3.connect(__import__('sys').argv[1]).execute("
+            "'SELECT 1 FROM records WHERE id = ? AND fields NOTNULL', [fields['site']]).fetchone(), 'No such "
+            "site.')"));
     }
 
     void init()
@@ -91,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(phone->remove(phone->record(site).value()));
         WAIT_COMPARE(cell(0, Sync), u"Needs attention");
         const QString reason = u"the site \"South\" has been deleted on another device"_s;
-        QVERIFY2(editor.syncError().contains(reason.sliced(1)), qPrintable(editor.syncError()));
+        QVERIFY2(editor.syncError().contains(reason), qPrintable(editor.syncError()));
         QCOMPARE(cell(0, Name), u"a");
         QCOMPARE(orphans.rowCount(), 1);
         QCOMPARE(m_laptop->needsAttentionCount(), 1);

@@ -142,6 +142,11 @@ void ReferenceSimulation::noteOrphans(Node &node)
                 visible.insert(record.id, record);
         }
     }
+    node.deletedIds.removeIf([&visible](const RecordId &id) { return visible.contains(id); });
+    for (const auto earlier = std::exchange(node.visibleIds, visible.keys()); const RecordId &id : earlier) {
+        if (!visible.contains(id))
+            node.deletedIds += id;
+    }
     for (const Record &record : std::as_const(visible)) {
         for (const auto &[name, value] : record.fields) {
             if (const auto target = RecordId::fromString(std::get<QString>(value));
@@ -174,7 +179,11 @@ void ReferenceSimulation::judge(const ForeignKeyBackend::Violation &violation)
     const QString description = u"the backend rejects the %1 of %2: %3 refers to %4"_s.arg(
         violation.isDeletion ? "deletion"_L1 : "write"_L1, sender->device->name,
         violation.referrer.toString(), violation.target.toString());
-    if (m_hasSeparateRecords || (!isRace && !sender->orphans.contains(violation.referrer)))
+    // After a rollback, a device must upload a lost state that conflicts with its user's change. No order is
+    // valid if that user has deleted the target.
+    const bool isLostOrphan =
+        !m_backups.empty() && !violation.isDeletion && sender->deletedIds.contains(violation.target);
+    if (m_hasSeparateRecords || (!isRace && !isLostOrphan && !sender->orphans.contains(violation.referrer)))
         return m_trace.fail(description);
     m_trace.log(description);
     m_coverage.count(isRace ? u"references: rejected after another device's change"_s

@@ -32,6 +32,8 @@ private:
         std::unique_ptr<SiteUser> user;
         std::unique_ptr<RecordStore> localStore; ///< the local-only account
         QSet<RecordId> orphans = {};             ///< the records that have ever been orphans on this device
+        QList<RecordId> visibleIds = {};
+        QSet<RecordId> deletedIds = {}; ///< the records that this device has shown, and no longer shows
     };
 
     void addEvents(bool hasRollbacks);

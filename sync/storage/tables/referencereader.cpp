@@ -119,7 +119,9 @@ Result<void> ReferenceReader::complete(Record &record) const
         if (found.state < ReferenceTarget::Failed)
             continue;
         record.sync = {SyncState::NeedsAttention, clientcode::brokenReference, {}};
-        TRY_ASSIGN(record.rejectionReason, problemOf(reference));
+        TRY_ASSIGN(const QString problem, problemOf(reference));
+        record.rejectionReason =
+            errorDetail(QT_TRANSLATE_NOOP("Error", "The record needs attention: %1.")).arg(problem);
         return {};
     }
     if (isUnsynced(record.sync.state) && record.sync.state != SyncState::NeedsAttention &&

@@ -314,13 +314,14 @@ private:
 
     QList<RecordId> orphans() const { return unwrap(store().ids(Query(u"inspections"_s).whereOrphaned())); }
 
-    /// Returns the reason only if both the record and a query show that it needs attention.
+    /// Returns the clause with the reason, but only if both the record and a query show that it needs
+    /// attention.
     QString attentionReason(const RecordId &id) const
     {
         const Query query = Query(u"inspections"_s).whereSyncState({SyncState::NeedsAttention});
         const bool needsAttention =
             record(id).sync.state == SyncState::NeedsAttention && unwrap(store().ids(query)).contains(id);
-        return needsAttention ? record(id).rejectionReason : QString();
+        return needsAttention ? record(id).rejectionReason.section(u": "_s, 1).chopped(1) : QString();
     }
 
     void reject(const Lease &lease)
