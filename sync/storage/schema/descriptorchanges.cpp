@@ -89,9 +89,14 @@ Result<void> checkDescriptorChanges(Connection &connection, const Collection &st
         const QString problem = problemOfChange(stored, descriptor, field);
         if (problem.isEmpty())
             continue;
-        TRY_ASSIGN(const auto anyRow,
-                   selectFirst(connection, u"SELECT 1 FROM "_s + CollectionTable(stored).name(), readNumber));
-        return anyRow ? fieldChangeError(stored, field, problem) : Result<void>();
+        // If all records have the field already, an earlier descriptor had it too.
+        TRY_ASSIGN(const auto rowWithoutField,
+                   selectFirst(connection,
+                               u"SELECT 1 FROM %1 WHERE json_type(extra_fields, '$.%2') IS NULL"_s.arg(
+                                   CollectionTable(stored).name(), field.name),
+                               readNumber));
+        if (rowWithoutField)
+            return fieldChangeError(stored, field, problem);
     }
     return checkChangedTypes(connection, stored, descriptor);
 }

@@ -73,7 +73,7 @@ private Q_SLOTS:
         changed.indexes = {{u"done"_s, u"title"_s}};
         QTest::newRow("other index") << changed;
         changed = withoutFields(tasks, {u"minHours"_s});
-        changed.fields.prepend({u"min_hours"_s, Field::Decimal});
+        changed.fields.prepend({u"min_hours"_s, Field::Integer});
         changed.fields.prepend({u"order"_s});
         QTest::newRow("reused column name and SQL keyword") << changed;
     }
