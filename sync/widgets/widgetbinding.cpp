@@ -223,9 +223,11 @@ void WidgetBinding::fill()
         qWarning("RecordForm: the collection has no field %ls", qUtf16Printable(m_field));
     const QMetaProperty property = valueProperty(m_widget);
     if (auto *comboBox = qobject_cast<QComboBox *>(&m_widget)) {
-        // The id of a missing record means nothing to the user.
-        const Field *field = record.collection.field(m_field);
-        fillComboBox(*comboBox, value, field && field->type == Field::Reference ? QString() : text);
+        // The id of a missing record means nothing to the user, so show its last known name.
+        const ReferencedRecord referenced = record.references.value(m_field);
+        const bool isOrphan = referenced.isMissing && value == record.value(m_field);
+        fillComboBox(*comboBox, value,
+                     isOrphan ? referenced.value(referenced.displayField).toString() : text);
     } else if (auto *dateEdit = qobject_cast<QDateTimeEdit *>(&m_widget)) {
         fillDateEdit(*dateEdit, value);
     } else if (property.typeId() == QMetaType::QString) {

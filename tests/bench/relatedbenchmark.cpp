@@ -29,15 +29,14 @@ Schema schemaWithIdTexts()
     return schema;
 }
 
+/// The sync starts with the commit of the preceding step.
 Result<void> syncUntilIdle(Database &database)
 {
     QEventLoop loop;
     QObject::connect(&database, &Database::idle, &loop, &QEventLoop::quit);
-    database.setWorkingOffline(false);
     while (database.unsyncedCount() > 0 && database.needsAttentionCount() == 0 &&
            database.syncError().isEmpty())
         loop.exec();
-    database.setWorkingOffline(true);
     return database.unsyncedCount() == 0
                ? Result<void>()
                : Error{ErrorKind::Internal, u"the sync has failed: "_s + database.syncError()};
@@ -82,7 +81,6 @@ Result<StepTimes> runRelatedSteps(const QDir &folder, const Schema &schema, qint
     QObject::connect(&database, &Database::accountActionFailed, &loop, &QEventLoop::quit);
     database.signUp(server.url().toString(), u"bench"_s, u"a long secret"_s);
     loop.exec();
-    database.setWorkingOffline(true);
 
     const Query inspections(u"inspections"_s);
     const auto read = [&](const Query &query) -> Result<void> {

@@ -124,6 +124,27 @@ private Q_SLOTS:
         QCOMPARE(cell(0, Site), u"North");
     }
 
+    void delegateRemovesReferenceToDeletedRecord()
+    {
+        const RecordId north = add(u"sites"_s, u"North"_s);
+        const RecordId south = m_laptop->create(u"sites"_s, {{u"neighbor"_s, north.toString()}}).value();
+        QVERIFY(m_laptop->remove(m_laptop->record(north).value()));
+        m_model->setQuery(Query(u"sites"_s));
+        QTableView view;
+        view.setModel(m_model.get());
+        view.setItemDelegate(new RecordDelegate(&view));
+        view.show();
+        view.edit(m_model->index(0, m_model->columnOf(u"neighbor"_s)));
+        auto *comboBox = view.findChild<QComboBox *>();
+        QVERIFY(comboBox);
+        QCOMPARE(comboBox->currentText(), u"North");
+        comboBox->lineEdit()->selectAll();
+        QTest::keyClick(comboBox, Qt::Key_Delete);
+        QTest::keyClick(comboBox, Qt::Key_Return);
+        WAIT_COMPARE(m_laptop->record(south)->sync.state, SyncState::Synced);
+        QCOMPARE(m_laptop->record(south)->values(), QVariantMap());
+    }
+
     void sortsByShownField()
     {
         const RecordId site = add(u"sites"_s, u"Zeta"_s);

@@ -244,6 +244,11 @@ void ReferenceSimulation::checkFinalState(const QList<Record> &expected)
         QList<Record> shown;
         for (const Collection &collection : siteSchema().collections)
             shown += unwrap(node.device->app->store->records(collection.name));
+        for (const Record &record : std::as_const(shown)) {
+            if (record.sync.state != SyncState::Synced)
+                m_trace.log(u"%1 has %2, waiting for \"%3\" %4"_s.arg(
+                    node.device->name, QDebug::toString(record), record.waitingFor, record.rejectionReason));
+        }
         const auto isSynced = [](const Record &record) { return record.sync.state == SyncState::Synced; };
         if (contentOf(shown) != onServer || !std::ranges::all_of(shown, isSynced))
             m_trace.fail(node.device->name + " differs from the server"_L1);

@@ -86,6 +86,9 @@ int main(int argc, char **argv)
     QObject::connect(&database, &Database::accountActionFailed, status, [status](const Error &error) {
         status->showMessage(u"Cannot sign in: "_s + error.detail);
     });
+    // The example has only one user, so the records from before the first sign-in can move without a
+    // question.
+    QObject::connect(&database, &Database::signedIn, &database, &Database::transferRecords);
     database.signIn(arguments.value(2, u"http://127.0.0.1:8640"_s), u"alice"_s, u"password"_s);
     window.resize(640, 520);
     window.show();

@@ -133,6 +133,22 @@ Result<bool> FailedOperations::skipHead(Transaction &transaction, const RecordId
     return true;
 }
 
+Result<bool> FailedOperations::cancelAndRepeat(Transaction &transaction, const PendingOperations &pending)
+{
+    const Operation &head = *pending.head();
+    if (conflictsWithUpload(pending.operations, head))
+        return false;
+    if (pending.operations.size() == 1) { // A cancellation without a successor discards the change.
+        const Operation repetition =
+            makeOperation(head.collection, head.fields ? OperationType::Update : OperationType::Delete,
+                          head.recordId, head.fields, std::nullopt, head.fields ? head.fields : head.base,
+                          m_context.random, m_context.clock.now());
+        TRY(m_context.queue.append(transaction, repetition));
+    }
+    TRY(cancelIfHasSuccessor(transaction, head.recordId));
+    return true;
+}
+
 /// Supersedes the \p pending operations, whose first has failed, with one that sends the local state.
 Result<void> FailedOperations::sendLocalState(Transaction &transaction, const PendingOperations &pending)
 {

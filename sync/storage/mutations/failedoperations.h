@@ -30,6 +30,9 @@ public:
     /// Lets the later operations of a record replace its first operation, which is not in flight, as if the
     /// server had rejected it. Returns false if that operation cannot be skipped.
     Result<bool> skipHead(Transaction &transaction, const RecordId &id);
+    /// Cancels the first of the \p pending operations without discarding its change, so that an unsent
+    /// operation replaces it. Returns false if it cannot be canceled.
+    Result<bool> cancelAndRepeat(Transaction &transaction, const PendingOperations &pending);
     /// Replaces the operations of a record with \p operations, each under a new id, without combining them.
     Result<void> renewOperations(Transaction &transaction, const QList<Operation> &operations);
     /// Queues the finished \p create as a cancellation request, because its record has appeared on the

@@ -35,9 +35,13 @@ Result<SendOrder::Selection> SendOrder::select(Instant now, int limit)
     // Usually no operation waits, so the first round reads no more operations than necessary.
     for (const int count : {limit, limit + maxWaitsPerTransaction}) {
         TRY_ASSIGN(const auto ready, m_context.queue.ready(now, count));
+        QList<RecordId> ids(ready.size());
+        std::ranges::transform(ready, ids.begin(), &Operation::recordId);
+        TRY_ASSIGN(const auto records, m_context.records.findAll(ids));
         selection.operations.clear();
         for (qsizetype i = 0; i < ready.size() && selection.operations.size() < limit; ++i) {
-            TRY_ASSIGN(const bool isAdmitted, admit(ready[i]));
+            const auto record = records.constFind(ready[i].recordId);
+            TRY_ASSIGN(const bool isAdmitted, record == records.cend() ? true : admit(ready[i], *record));
             if (isAdmitted)
                 selection.operations.append(ready[i]);
         }
@@ -49,47 +53,34 @@ Result<SendOrder::Selection> SendOrder::select(Instant now, int limit)
     return selection;
 }
 
-/// Returns true if \p operation can be sent. Otherwise makes it wait, or replaces it.
-Result<bool> SendOrder::admit(const Operation &operation)
+/// Returns true if \p operation of \p record can be sent. Otherwise makes it wait, or replaces it.
+Result<bool> SendOrder::admit(const Operation &operation, const Record &record)
 {
-    // Reading the record takes longer than all other steps, and is unnecessary if all targets are available.
-    Record unknown{operation.collection, operation.recordId, {}};
-    if (operation.type != OperationType::Delete) {
-        TRY_ASSIGN(const Head pessimistic, examine(operation, unknown));
-        if (pessimistic.blockers.isEmpty())
-            return true;
-    } else if (!isTarget(m_context.schema, operation.collection.name)) {
-        return true;
-    }
-    TRY_ASSIGN(const auto record, m_context.records.find(operation.recordId));
-    TRY_ASSIGN(const Head head, examine(operation, record.value_or(unknown)));
-    if (!record || head.blockers.isEmpty())
-        return true;
-
-    // A later change has removed the reference, so its target may never arrive.
-    const auto isRemoved = [&record](const RecordId &target) { return !refersLocallyTo(*record, target); };
+    TRY_ASSIGN(Head head, examine(operation, record));
+    // If a later change has removed a reference, its target may never arrive.
+    const auto isRemoved = [&record](const RecordId &target) { return !refersLocallyTo(record, target); };
     if (operation.type != OperationType::Delete && std::ranges::any_of(head.blockers, isRemoved)) {
-        TRY_ASSIGN(const bool isSkipped, FailedOperations(m_context).skipHead(m_transaction, record->id));
+        TRY_ASSIGN(const bool isSkipped, FailedOperations(m_context).skipHead(m_transaction, record.id));
         if (isSkipped) {
             m_references.emplace(m_context);
-            m_changed += record->id;
+            m_changed += record.id;
             return false;
         }
-        if (head.hasMissingTarget) // The local state has no broken reference, so only a rejection can show
-                                   // this.
-            return true;
+        // The local state lacks this broken reference, so only a rejection can show the problem.
+        head.blockers.removeIf([&](const RecordId &target) {
+            return isRemoved(target) && head.missingTargets.contains(target);
+        });
     }
+    if (head.blockers.isEmpty())
+        return true;
 
     TRY_ASSIGN(const auto cycle, findCycle(head));
-    if (!cycle.isEmpty()) {
-        TRY_ASSIGN(const auto splitId, breakCycle(cycle));
-        if (!splitId) // No order is valid, so the server decides. A rejection is visible, unlike endless
-                      // waiting.
-            return true;
-        if (splitId == record->id)
-            return false;
-    }
-    TRY(wait(head));
+    TRY_ASSIGN(const auto splitId, breakCycle(cycle));
+    // If no order is valid, the server decides. A rejection is visible, unlike endless waiting.
+    if (!cycle.isEmpty() && !splitId)
+        return true;
+    if (splitId != record.id)
+        TRY(wait(head));
     return false;
 }
 
@@ -103,7 +94,8 @@ Result<SendOrder::Head> SendOrder::examine(const Operation &operation, const Rec
         for (const Reference &reference : references) {
             TRY_ASSIGN(const ReferenceTarget target, m_references->target(reference));
             head.blockers.append(reference.target);
-            head.hasMissingTarget |= target.state == ReferenceTarget::Missing;
+            if (target.state == ReferenceTarget::Missing)
+                head.missingTargets.append(reference.target);
         }
     } else if (existsOnServer(record.server) && operation.baseVersion == record.server->version) {
         // Any other deletion is known to change nothing on the server.
@@ -115,6 +107,8 @@ Result<SendOrder::Head> SendOrder::examine(const Operation &operation, const Rec
 /// Returns the records that may refer to \p record on the server, but no longer do so on this device.
 Result<QList<RecordId>> SendOrder::blockersOfDeletion(const Record &record)
 {
+    if (!isTarget(m_context.schema, record.collection.name))
+        return QList<RecordId>();
     TRY_ASSIGN(QList<RecordId> blockers, m_references->formerReferrers(record));
     if (!m_outdated) {
         TRY_ASSIGN(m_outdated, m_context.queue.attemptedAndOutdated());
@@ -182,7 +176,7 @@ Result<bool> SendOrder::split(const Head &head, const RecordId &target)
     const Fields &fields = isDeletion ? head.record.server->fields : *original.fields;
     const std::optional<Fields> reduced = withoutReferencesTo(collection, fields, target);
     TRY_ASSIGN(auto pending, MutationWriter(m_context).pendingOperations(original.recordId));
-    if (!reduced || reduced == fields || pending.mayHaveArrived)
+    if (!reduced || reduced == fields)
         return false;
     if (isDeletion) { // A deletion supersedes a rejected update, and must not bring it back without end.
         TRY_ASSIGN(const auto finished, m_context.finished.operationsOf(original.recordId));
@@ -193,6 +187,10 @@ Result<bool> SendOrder::split(const Head &head, const RecordId &target)
         if (std::ranges::count_if(finished, hasFailed) >= maxFailedSplits)
             return false;
     }
+
+    m_changed += original.recordId;
+    if (pending.mayHaveArrived) // The operation that follows the cancellation is split in a later call.
+        return FailedOperations(m_context).cancelAndRepeat(m_transaction, pending);
 
     // The operations get new ids and payloads when they are queued again.
     Operation first = original;
@@ -205,7 +203,6 @@ Result<bool> SendOrder::split(const Head &head, const RecordId &target)
     second.mayExistOnServer = second.yieldsToServer = false;
     pending.operations.prepend(first);
     TRY(FailedOperations(m_context).renewOperations(m_transaction, pending.operations));
-    m_changed += original.recordId;
     return true;
 }
 

@@ -32,10 +32,10 @@ private:
         Operation operation;
         Record record;
         QList<RecordId> blockers = {};
-        bool hasMissingTarget = false;
+        QList<RecordId> missingTargets = {}; ///< the blockers in the state ReferenceTarget::Missing
     };
 
-    Result<bool> admit(const Operation &operation);
+    Result<bool> admit(const Operation &operation, const Record &record);
     Result<Head> examine(const Operation &operation, const Record &record);
     Result<QList<RecordId>> blockersOfDeletion(const Record &record);
     Result<QList<Head>> findCycle(const Head &start);

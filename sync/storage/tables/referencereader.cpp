@@ -116,7 +116,9 @@ Result<void> ReferenceReader::complete(Record &record) const
         record.deleted ? QList<Reference>() : referencesIn(record.collection, record.fields);
     for (const Reference &reference : references) {
         TRY_ASSIGN(const ReferenceTarget found, target(reference));
-        if (found.state < ReferenceTarget::Failed)
+        // The record's own failure takes precedence over that of a target, which may be caused by it.
+        const bool hasFailed = record.sync.state == SyncState::NeedsAttention;
+        if (found.state < (hasFailed ? ReferenceTarget::Missing : ReferenceTarget::Failed))
             continue;
         record.sync = {SyncState::NeedsAttention, clientcode::brokenReference, {}};
         TRY_ASSIGN(const QString problem, problemOf(reference));
@@ -268,8 +270,8 @@ QString ReferenceReader::ifBrokenSql(const Collection &collection, const QString
     const QString isBroken = hasTargetSql(collection, ReferenceTarget::Failed);
     if (isBroken.isEmpty())
         return intact;
-    return u"iif(%1 AND deleted = 0 AND sync_state <> %2, %3, %4)"_s.arg(
-        isBroken, QString::number(int(SyncState::Conflict)), broken, intact);
+    return u"iif(deleted = 0 AND CASE sync_state WHEN 6 THEN 0 WHEN 5 THEN %1 ELSE %2 END, %3, %4)"_s.arg(
+        isOrphanSql(collection), isBroken, broken, intact);
 }
 
 QString ReferenceReader::isOrphanSql(const Collection &collection) const

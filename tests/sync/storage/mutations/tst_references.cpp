@@ -121,6 +121,23 @@ private Q_SLOTS:
         QCOMPARE(push(), u"~North | ~a | ~North");
     }
 
+    void attemptedDeletionIsCanceledToBreakCycle()
+    {
+        const RecordId site = addSite(u"North"_s);
+        const RecordId inspection = addInspection(u"a"_s, site);
+        set(site, u"newest"_s, inspection.toString());
+        push();
+        unwrap(store().remove(QList{site}));
+        unwrap(m_fixture->syncStore->recordRetry(
+            m_fixture->lease(), attemptOutcome(AttemptResult::Unknown, clientcode::noReply), {}));
+        unwrap(store().remove(QList{inspection}));
+        const Lease cancellation = m_fixture->lease();
+        QVERIFY(cancellation.operation.cancelRequested);
+        unwrap(
+            m_fixture->syncStore->recordRejected(cancellation, attemptOutcome(AttemptResult::NotExecuted)));
+        QCOMPARE(push(), u"~North | -a | -North");
+    }
+
     void refusesCycleOfRequiredReferences()
     {
         const RecordId a = RecordId::random(m_fixture->random);
@@ -171,6 +188,17 @@ private Q_SLOTS:
         QCOMPARE(orphans(), QList<RecordId>());
         set(site, u"name"_s, u"South"_s);
         QCOMPARE(push(), u"+South | +a");
+    }
+
+    void ownRejectionPrecedesThatOfTarget()
+    {
+        const RecordId site = addSite(u"North"_s);
+        set(site, u"neighbor"_s, site.toString());
+        reject(m_fixture->lease());
+        QCOMPARE(record(site).sync.errorCode, u"FORBIDDEN");
+        QCOMPARE(unwrap(store().ids(Query(u"sites"_s).whereErrorCode(u"FORBIDDEN"_s))), QList{site});
+        unwrap(store().retryChange(site));
+        QCOMPARE(push(), u"+North | ~North");
     }
 
     void childOfDiscardedParentKeepsItsData()
