@@ -115,6 +115,7 @@ add_library(daybook_store STATIC
   storage/mutations/operationleases.cpp storage/mutations/operationleases.h
   storage/mutations/reconciler.cpp storage/mutations/reconciler.h
   storage/mutations/referencecheck.cpp storage/mutations/referencecheck.h
+  storage/mutations/relatedrejections.cpp storage/mutations/relatedrejections.h
   storage/mutations/rollbackrepair.cpp storage/mutations/rollbackrepair.h
   storage/mutations/sendorder.cpp storage/mutations/sendorder.h
   storage/mutations/undowriter.cpp storage/mutations/undowriter.h

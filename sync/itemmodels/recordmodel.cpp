@@ -38,10 +38,8 @@ QVariant displayedValue(const Field &field, const Record &record)
 {
     if (field.type == Field::Boolean)
         return {};
-    if (field.type == Field::Reference) {
-        const ReferencedRecord referenced = record.references.value(field.name);
-        return referenced.value(referenced.displayField);
-    }
+    if (field.type == Field::Reference)
+        return record.references.value(field.name).displayText();
     if (field.type == Field::TextSet)
         return record.value(field.name).toStringList().join(", "_L1);
     if (isContainerField(field))
@@ -69,6 +67,14 @@ QVariant roleValue(const Field &field, const Record &record)
     if (field.type == Field::Text || field.type == Field::Reference)
         return value.toString();
     return field.type == Field::Boolean ? value.toBool() : value;
+}
+
+QVariantMap shownTexts(const Record &record)
+{
+    QVariantMap texts = inputTexts(record);
+    for (const auto &[name, referenced] : record.references.asKeyValueRange())
+        texts.insert(name, referenced.displayText());
+    return texts;
 }
 
 QVariantMap referencedValues(const Record &record)
@@ -194,7 +200,7 @@ QVariant RecordModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case RecordIdRole: return shown->id.toString();
     case SyncStateRole: return isDraft ? u"unsaved"_s : syncStateName(*shown);
-    case TextsRole: return inputTexts(*shown);
+    case TextsRole: return shownTexts(*shown);
     case SyncTextRole: return d->syncText(*shown);
     case SyncErrorRole: return shown->rejectionReason;
     case IsDeletedRole: return shown->deleted;
@@ -499,7 +505,7 @@ void RecordModel::Private::emitRecordChanged(int row, const Record &previous)
                                  {Qt::DisplayRole, Qt::EditRole, Qt::CheckStateRole, TextsRole,
                                   ReferencesRole, FirstFieldRole + column});
         } else if (current.references.value(name) != previous.references.value(name)) {
-            Q_EMIT q.dataChanged(cell, cell, {Qt::DisplayRole, ReferencesRole});
+            Q_EMIT q.dataChanged(cell, cell, {Qt::DisplayRole, TextsRole, ReferencesRole});
         }
     }
     // A saved draft gets an account.

@@ -32,11 +32,13 @@ public:
         SyncStateRole,               ///< `syncState`: the name() of the SyncState, `unsaved` or `deleted`
         SyncTextRole,                ///< `syncText`: a short, translated label for the state
         SyncErrorRole,               ///< `syncError`: Record::rejectionReason
-        TextsRole,      ///< `texts`: each field as text in the default locale; see RecordEditor::texts()
-        IsDeletedRole,  ///< `isDeleted`: true for a deletion; see Query::including()
-        SyncStatusRole, ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
-        EditorRole,     ///< makes setData() submit a `RecordEditor *` for the cell; for delegates
-        WaitingForRole, ///< `waitingFor`: Record::waitingFor
+        /// `texts`: each field as text in the default locale; see RecordEditor::texts(). A reference has its
+        /// ReferencedRecord::displayText().
+        TextsRole,
+        IsDeletedRole,         ///< `isDeleted`: true for a deletion; see Query::including()
+        SyncStatusRole,        ///< the SyncStatus in syncStateColumn(), for SyncBadgeDelegate
+        EditorRole,            ///< makes setData() submit a `RecordEditor *` for the cell; for delegates
+        WaitingForRole,        ///< `waitingFor`: Record::waitingFor
         ConflictingFieldsRole, ///< `conflictingFields`: Record::conflictingFields
         /// `references`: the ReferencedRecord::values() of each reference field, as in
         /// `references.site.name`. An absent reference has no values.

@@ -1,6 +1,7 @@
 #include "sync/record/record.h"
 
 #include <QDebug>
+#include <QLocale>
 
 namespace daybook {
 
@@ -11,6 +12,18 @@ QVariant ReferencedRecord::value(const QString &name) const
 }
 
 QVariantMap ReferencedRecord::values() const { return collection.toValues(fields); }
+
+QString ReferencedRecord::displayText() const
+{
+    const QVariant shown = value(displayField);
+    const QLocale locale;
+    switch (shown.typeId()) {
+    case QMetaType::Double: return locale.toString(shown.toDouble(), 'f', QLocale::FloatingPointShortest);
+    case QMetaType::QDate: return locale.toString(shown.toDate(), QLocale::ShortFormat);
+    case QMetaType::QDateTime: return locale.toString(shown.toDateTime(), QLocale::ShortFormat);
+    default: return shown.toString();
+    }
+}
 
 QVariant Record::value(const QString &name) const
 {

@@ -33,6 +33,8 @@ struct DAYBOOKSYNC_EXPORT ReferencedRecord
     QVariant value(const QString &name) const; ///< see Record::value()
     QVariantMap values() const;                ///< the described fields that are present
 
+    QString displayText() const; ///< the value of `displayField` in the default locale
+
     bool operator==(const ReferencedRecord &) const = default;
 };
 
@@ -54,7 +56,7 @@ struct DAYBOOKSYNC_EXPORT Record
     /// The records to which the references refer, by field name. If one of them is missing, rejected or in
     /// conflict with a deletion, the state is SyncState::NeedsAttention, with the code `BROKEN_REFERENCE`.
     QMap<QString, ReferencedRecord> references = {};
-    /// Names the record whose change must be sent before the change of this record; otherwise empty.
+    /// Names a record whose change must be sent before the change of this record; otherwise empty.
     QString waitingFor = {};
 
     /// Returns the field \p name as Field::toVariant() converts it, or a null QVariant if it is absent.

@@ -6,6 +6,8 @@
 #include "sync/storage/mutations/failedoperations.h"
 #include "sync/storage/mutations/operationleases.h"
 #include "sync/storage/mutations/reconciler.h"
+#include "sync/storage/mutations/relatedrejections.h"
+#include "sync/storage/queue/coalescing.h"
 #include "sync/storage/queue/queuemetrics.h"
 #include "sync/storage/queue/waitingoperations.h"
 #include "sync/storage/retention.h"
@@ -158,7 +160,16 @@ Result<ChangedRecords> SyncStore::recordAcknowledged(const QList<Acknowledgment>
         changed.append(lease.operation.recordId);
     return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedRecords> {
         TRY(Reconciler(*d->context).acknowledge(transaction, acknowledgments));
-        return changed;
+        if (!d->context->hasReferences)
+            return changed;
+        QList<RecordChange> serverChanges;
+        for (const auto &[lease, outcome, server] : acknowledgments) {
+            const Operation &operation = lease.operation;
+            serverChanges.append(
+                {operation.recordId, operation.base, serverFields(server), operation.collection.name});
+        }
+        TRY_ASSIGN(const auto retried, retryRelatedRejections(*d->context, transaction, serverChanges));
+        return changed + retried;
     });
 }
 

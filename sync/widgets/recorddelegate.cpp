@@ -7,7 +7,9 @@
 #include <QAbstractItemView>
 #include <QAbstractProxyModel>
 #include <QComboBox>
+#include <QCompleter>
 #include <QItemEditorFactory>
+#include <QLineEdit>
 #include <QTimer>
 
 namespace daybook {
@@ -33,18 +35,26 @@ bool isCellEditor(const QWidget &widget)
     return widget.parent() && qobject_cast<QAbstractItemView *>(widget.parent()->parent());
 }
 
-/// Returns a combo box that lists the targets of the reference \p field.
-QComboBox *createReferenceEditor(QWidget *parent, Database &database, const Field &field)
+/// Returns a combo box that lists the targets of the reference \p field. The user can search by typing, and
+/// remove the reference by deleting the text. The list does not follow changes, because they would replace
+/// that input.
+QComboBox *createReferenceEditor(QWidget *parent, const Database &database, const Field &field)
 {
     const QString displayField = displayFieldOf(field, *database.handle().schema.find(field.target));
+    const auto targets = database.records(Query(field.target).orderBy(displayField));
     auto *comboBox = new QComboBox(parent);
-    auto *targets = new RecordModel(&database, Query(field.target).orderBy(displayField), comboBox);
-    // The user can search by typing, and remove the reference by deleting the text.
     comboBox->setEditable(true);
     comboBox->setInsertPolicy(QComboBox::NoInsert);
-    comboBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon); // Reads no records.
-    comboBox->setModel(targets);
-    comboBox->setModelColumn(targets->columnOf(displayField));
+    comboBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon); // Measures no items.
+    QHash<QString, QString> spellings;
+    for (const Record &target : targets ? *targets : QList<Record>()) {
+        const QString text = ReferencedRecord{target.collection, target.fields, displayField}.displayText();
+        comboBox->addItem(text.isEmpty() ? target.id.toString() : text, target.id.toString());
+        // Otherwise the completer would replace an exact name with another record's.
+        if (const QString other = std::exchange(spellings[text.toCaseFolded()], text);
+            !other.isEmpty() && other != text)
+            comboBox->completer()->setCaseSensitivity(Qt::CaseSensitive);
+    }
     return comboBox;
 }
 
@@ -132,6 +142,10 @@ void RecordDelegate::setEditorData(QWidget *editor, const QModelIndex &index) co
         delete recordEditor;
         SyncBadgeDelegate::setEditorData(editor, index);
     }
+    // Typing must replace the name, as in a line edit. The view selects the text only there.
+    if (const auto *comboBox = qobject_cast<QComboBox *>(editor);
+        comboBox && comboBox->isEditable() && isCellEditor(*editor))
+        comboBox->lineEdit()->selectAll();
 }
 
 void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const

@@ -226,8 +226,7 @@ void WidgetBinding::fill()
         // The id of a missing record means nothing to the user, so show its last known name.
         const ReferencedRecord referenced = record.references.value(m_field);
         const bool isOrphan = referenced.isMissing && value == record.value(m_field);
-        fillComboBox(*comboBox, value,
-                     isOrphan ? referenced.value(referenced.displayField).toString() : text);
+        fillComboBox(*comboBox, value, isOrphan ? referenced.displayText() : text);
     } else if (auto *dateEdit = qobject_cast<QDateTimeEdit *>(&m_widget)) {
         fillDateEdit(*dateEdit, value);
     } else if (property.typeId() == QMetaType::QString) {

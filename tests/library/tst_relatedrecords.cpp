@@ -8,6 +8,7 @@
 #include <QAbstractItemModelTester>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTableView>
 
@@ -104,11 +105,22 @@ private Q_SLOTS:
         QCOMPARE(orphans.rowCount(), 0);
     }
 
+    void delegateEditsReferenceByName_data()
+    {
+        QTest::addColumn<QStringList>(
+            "names"); // The inspection starts at the first site, and ends at the last.
+        QTest::newRow("other name") << QStringList{u"South"_s, u"North"_s};
+        QTest::newRow("typing replaces the name") << QStringList{u"1"_s, u"12"_s, u"2"_s};
+        QTest::newRow("other case") << QStringList{u"Hall"_s, u"Main"_s, u"main"_s};
+        QTest::newRow("longer name") << QStringList{u"Hall"_s, u"Hall 1"_s, u"Hall 2"_s};
+    }
     void delegateEditsReferenceByName()
     {
-        const RecordId north = add(u"sites"_s, u"North"_s);
-        const RecordId south = add(u"sites"_s, u"South"_s);
-        const RecordId inspection = add(u"inspections"_s, u"a"_s, south);
+        QFETCH(const QStringList, names);
+        QList<RecordId> sites;
+        for (const QString &name : names)
+            sites += add(u"sites"_s, name);
+        const RecordId inspection = add(u"inspections"_s, u"a"_s, sites.first());
         QTableView view;
         view.setModel(m_model.get());
         view.setItemDelegate(new RecordDelegate(&view));
@@ -116,12 +128,36 @@ private Q_SLOTS:
         view.edit(m_model->index(0, Site));
         auto *comboBox = view.findChild<QComboBox *>();
         QVERIFY(comboBox);
-        QCOMPARE(comboBox->currentText(), u"South");
-        comboBox->lineEdit()->selectAll();
-        QTest::keyClicks(comboBox, u"North"_s);
+        QCOMPARE(comboBox->currentText(), names.first());
+        QTest::keyClicks(comboBox, names.last().chopped(1));
+        QVERIFY(m_laptop->update(m_laptop->record(sites.first()).value(), {{u"name"_s, u"Renamed"_s}}));
+        QTest::keyClicks(comboBox, names.last().right(1));
         QTest::keyClick(comboBox, Qt::Key_Return);
-        WAIT_COMPARE(m_laptop->record(inspection)->value(u"site"_s), north.toString());
-        QCOMPARE(cell(0, Site), u"North");
+        WAIT_COMPARE(m_laptop->record(inspection)->value(u"site"_s), sites.last().toString());
+        QCOMPARE(cell(0, Site), names.last());
+    }
+
+    void showsNumberOfTargetInLocale()
+    {
+        const auto restoreLocale = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
+        QLocale::setDefault(QLocale(QLocale::German, QLocale::Germany));
+        Database database;
+        const Field plot{
+            .name = u"plot"_s, .type = Field::Reference, .target = u"plots"_s, .displayField = u"area"_s};
+        QVERIFY(database.open(
+            m_folder.filePath(u"plots"_s),
+            {{{u"plots"_s, {{u"name"_s}, {u"area"_s, Field::Decimal}}}, {u"visits"_s, {plot}}}}));
+        const RecordId id = database.create(u"plots"_s, {{u"area"_s, 1234567.5}}).value();
+        QVERIFY(database.create(u"visits"_s, {{u"plot"_s, id.toString()}}));
+        RecordModel visits(&database, Query(u"visits"_s));
+        const QModelIndex index = visits.index(0, 0);
+        QCOMPARE(index.data(), u"1.234.567,5"_s);
+        QCOMPARE(index.data(RecordModel::TextsRole).toMap().value(plot.name), index.data());
+        QTableView view;
+        view.setModel(&visits);
+        view.setItemDelegate(new RecordDelegate(&view));
+        view.edit(index);
+        QCOMPARE(view.findChild<QComboBox *>()->currentText(), index.data().toString());
     }
 
     void delegateRemovesReferenceToDeletedRecord()

@@ -73,7 +73,7 @@ Problem withReservedName(Problem problem, const Collection &collection)
     if (!collection.fields.isEmpty() && std::ranges::any_of(problem.errors, isFieldError))
         problem.detail =
             QStringLiteral("The collection \"%1\" is reserved for Daybook's own records, and this record is "
-                           "not valid in it. Other applications must use another name.")
+                           "not valid in it. Other applications must use another name")
                 .arg(collection.name);
     return problem;
 }

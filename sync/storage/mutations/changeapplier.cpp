@@ -6,6 +6,7 @@
 #include "sync/record/fieldsjson.h"
 #include "sync/storage/mutations/failedoperations.h"
 #include "sync/storage/mutations/reconciler.h"
+#include "sync/storage/mutations/relatedrejections.h"
 #include "sync/storage/mutations/rollbackrepair.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/sql/connection.h"
@@ -107,6 +108,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     TRY_ASSIGN(context.usedIds, m_context.records.usedIds(ids));
     TRY_ASSIGN(context.records, m_context.records.findAll(context.usedIds.values()));
     PullResult result{{}, true, isLast};
+    QList<RecordChange> serverChanges;
     for (RemoteRecord remote : page) {
         TRY(checkVersion(remote, context));
         bool wasInvalid = false;
@@ -125,6 +127,13 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         failpoint(Failpoint::PullHalfDone);
         if (isChanged)
             result.changed.append(remote.id);
+        if (isChanged && m_context.hasReferences)
+            serverChanges.append({remote.id, serverFields(context.records.value(remote.id).server),
+                                  serverFields(remote.server), remote.collection.name});
+    }
+    if (!serverChanges.isEmpty()) {
+        TRY_ASSIGN(const auto retried, retryRelatedRejections(m_context, transaction, serverChanges));
+        result.changed += retried;
     }
     if (endsDownload) { // The targets that the earlier pages have lacked are now known to be missing.
         TRY_ASSIGN(const auto orphans, ReferenceReader(m_context).orphans());

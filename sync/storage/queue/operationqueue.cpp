@@ -350,6 +350,15 @@ Result<QList<Operation>> OperationQueue::attemptedAndOutdated() const
         "AND state " SQL_IS_PENDING " AND is_head = 0)"_L1);
 }
 
+Result<QList<RecordId>> OperationQueue::rejectedRecords() const
+{
+    return selectAll(
+        m_connection,
+        u"SELECT local_entity_id FROM offline_operations WHERE account_id = ? AND state " SQL_IS_REJECTED
+        " AND attempt_count > 0"_s,
+        [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, m_account);
+}
+
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
     return select("WHERE account_id = ? AND state " SQL_IS_QUARANTINED " ORDER BY seq"_L1);

@@ -88,6 +88,9 @@ public:
     Result<bool> needsQuotaProbe() const;
     /// Returns the operations that have been attempted, and are canceled or followed by another operation.
     Result<QList<Operation>> attemptedAndOutdated() const;
+    /// Returns the records whose first operation the server has rejected. Omits the deletions that a rollback
+    /// has undone.
+    Result<QList<RecordId>> rejectedRecords() const;
     Result<QList<Operation>> quarantined() const;
     Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.

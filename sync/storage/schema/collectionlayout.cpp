@@ -62,6 +62,29 @@ Result<Collection> readLayout(const Statement &row)
     return layout;
 }
 
+/// Returns the `meta` key that keeps the last description of a removed field, as a layout with only that
+/// field.
+QString removedFieldKey(const Collection &collection, const Field &field)
+{
+    return u"removed_field_%1.%2"_s.arg(collection.name, field.name);
+}
+
+/// Returns the earlier descriptions of the fields that \p descriptor adds again to the layout \p stored.
+Result<QList<Field>> readReturningFields(Connection &connection, const Collection &stored,
+                                         const Collection &descriptor)
+{
+    QList<Field> fields;
+    for (const Field &field : descriptor.fields) {
+        if (stored.field(field.name))
+            continue;
+        TRY_ASSIGN(const auto removed, selectFirst(connection, u"SELECT key, value FROM meta WHERE key = ?"_s,
+                                                   readLayout, removedFieldKey(stored, field)));
+        if (removed)
+            fields += removed->fields;
+    }
+    return fields;
+}
+
 /// Returns the stored layouts after checking that \p schema has all of their collections and can represent
 /// their values.
 Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
@@ -76,8 +99,10 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
                 "collection, keep it in the schema without fields, so that its unsent changes are still sent"_s
                     .arg(layout.name)};
     for (const Collection &descriptor : schema.collections) {
-        if (const Collection *layout = stored.find(descriptor.name))
-            TRY(checkDescriptorChanges(connection, *layout, descriptor));
+        if (const Collection *layout = stored.find(descriptor.name)) {
+            TRY_ASSIGN(const auto returning, readReturningFields(connection, *layout, descriptor));
+            TRY(checkDescriptorChanges(connection, *layout, returning, descriptor));
+        }
     }
     return stored;
 }
@@ -148,7 +173,8 @@ Result<void> dropField(Connection &connection, Collection &layout, const Field &
                     u"\"%1\" IS NOT ?"_s.arg(columns.first().name), absent));
     for (const CollectionTable::Column &column : columns)
         TRY(execute(connection, u"ALTER TABLE %1 DROP COLUMN \"%2\""_s.arg(before.name(), column.name)));
-    return {};
+    return execute(connection, u"INSERT OR REPLACE INTO meta VALUES (?, ?)"_s, removedFieldKey(layout, field),
+                   encodeLayout({layout.name, {field}}));
 }
 
 /// Adds the columns of \p field, fills them from `extra_fields` and appends the field to \p layout.

@@ -15,7 +15,8 @@ bool hasColumnsOf(const Collection &collection, const Field &field);
 
 /// Fails with InvalidArgument and names the field if replacing the layout \p stored with \p descriptor would
 /// hide values or records, on this device or on another. Allows any change while the table is empty.
+/// \p removed has the last descriptions of fields that earlier layouts had.
 Result<void> checkDescriptorChanges(Connection &connection, const Collection &stored,
-                                    const Collection &descriptor);
+                                    const QList<Field> &removed, const Collection &descriptor);
 
 } // namespace daybook

@@ -35,6 +35,12 @@ QList<ReferenceColumn> referenceColumns(const QList<Collection> &collections)
 
 Result<RecordId> readReferrerId(const Statement &row) { return row.id<RecordId>(0); }
 
+QString labeledName(const QString &label, const ReferencedRecord &record)
+{
+    const QString text = record.displayText();
+    return text.isEmpty() ? label : u"%1 \"%2\""_s.arg(label, text);
+}
+
 /// Returns the untranslated message for a \p target that has failed or is missing.
 const char *problemMessage(const ReferenceTarget &target)
 {
@@ -140,25 +146,34 @@ Result<QString> ReferenceReader::problemOf(const Reference &reference) const
     return errorDetail(problemMessage(found)).arg(name);
 }
 
-/// Returns the field and the display value of \p reference, such as `site "North"`.
+/// Returns the field and the display text of \p reference, such as `site "North"`.
 Result<QString> ReferenceReader::nameOf(const Reference &reference) const
 {
     TRY_ASSIGN(const auto referenced, referencedRecord(reference.field, reference.target.toString()));
-    const QString text = referenced.value(referenced.displayField).toString();
-    return text.isEmpty() ? reference.field.name : u"%1 \"%2\""_s.arg(reference.field.name, text);
+    return labeledName(reference.field.name, referenced);
 }
 
-/// Returns Record::waitingFor. A deletion can wait for many records, so it names their collection.
+/// Returns Record::waitingFor.
 Result<QString> ReferenceReader::awaitedName(const Record &record) const
 {
-    if (!record.deleted) {
-        TRY_ASSIGN(const auto blocking, blockingReferences(record, record.fields));
-        return blocking.isEmpty() ? QString() : nameOf(blocking.first());
+    if (record.deleted) {
+        TRY_ASSIGN(const auto referrers, formerReferrers(record));
+        TRY_ASSIGN(const auto referrer,
+                   referrers.isEmpty() ? std::optional<Record>() : m_context.records.find(referrers.first()));
+        return referrer ? labeledName(referrer->collection.name, {referrer->collection, referrer->fields,
+                                                                  displayFieldOf({}, referrer->collection)})
+                        : QString();
     }
-    TRY_ASSIGN(const auto referrers, formerReferrers(record));
-    TRY_ASSIGN(const auto referrer,
-               referrers.isEmpty() ? std::optional<Record>() : m_context.records.find(referrers.first()));
-    return referrer ? referrer->collection.name : QString();
+    TRY_ASSIGN(const auto blocking, blockingReferences(record, record.fields));
+    for (const Reference &reference : blocking) {
+        // If two records refer to each other, the one that can omit its reference is sent first.
+        TRY_ASSIGN(const ReferenceTarget found, target(reference));
+        const bool isMutual = !record.server && found.record &&
+                              refersTo(found.record->collection, found.record->fields, record.id);
+        if (!isMutual || !withoutReferencesTo(record.collection, record.fields, reference.target))
+            return nameOf(reference);
+    }
+    return QString();
 }
 
 Result<QList<Reference>> ReferenceReader::blockingReferences(const Record &record, const Fields &fields) const
@@ -240,14 +255,16 @@ QString ReferenceReader::targetStateSql(const Field &field, QLatin1StringView id
 {
     // The change feed can deliver a record before its target, so an unknown id is missing only after the last
     // page.
+    // A target that the descriptor rejects has no row, but exists on the server.
     return uR"(ifnull((SELECT CASE WHEN _target.deleted THEN 3 WHEN _target.sync_state IN (0, 7) THEN 0
 WHEN _target.version NOTNULL AND NOT _target.server_deleted AND NOT EXISTS (SELECT 1 FROM offline_operations
     INDEXED BY operations_of_record WHERE account_id = %2 AND local_entity_id = %3 AND operation_type = 3) THEN 0
 WHEN _target.sync_state IN (5, 6) THEN 2 ELSE 1 END
 FROM "%1" AS _target WHERE _target.account_id = %2 AND _target.local_id = %3),
-iif(%4 OR EXISTS (SELECT 1 FROM record_tombstones WHERE account_id = %2 AND local_id = %3), 3, 1)))"_s.arg(
-        field.target, QString::number(m_context.account.id.key()), id,
-        m_context.account.isLocalOnly() ? u"1"_s : isDownloadCompleteSql(m_context.account.id));
+CASE WHEN EXISTS (SELECT 1 FROM invalid_records WHERE account_id = %2 AND local_id = %3 AND collection = '%1') THEN 0
+WHEN %4 OR EXISTS (SELECT 1 FROM record_tombstones WHERE account_id = %2 AND local_id = %3) THEN 3 ELSE 1 END))"_s
+        .arg(field.target, QString::number(m_context.account.id.key()), id,
+             m_context.account.isLocalOnly() ? u"1"_s : isDownloadCompleteSql(m_context.account.id));
 }
 
 /// Selects whether a reference has a target in \p minState or a later state. Examines each target only once.

@@ -76,7 +76,7 @@ private Q_SLOTS:
         push();
         unwrap(store().remove({site, deleted}));
         set(moved, u"site"_s, other.toString());
-        QCOMPARE(record(site).waitingFor, u"inspections");
+        QCOMPARE(record(site).waitingFor, u"inspections \"a\"");
         QCOMPARE(push(), u"-a ~b | -North");
     }
 
@@ -112,6 +112,8 @@ private Q_SLOTS:
         for (const auto transfer = unwrap(AccountTransfer::open(m_fixture->handle()));
              unwrap(transfer->transferBatch(AccountId(1))) > 0;) {
         }
+        QCOMPARE(record(site).waitingFor, QString());
+        QCOMPARE(record(inspection).waitingFor, u"site \"North\"");
         QCOMPARE(push(), u"+North | +a | ~North");
         QCOMPARE(record(site).serverValues().value(u"newest"_s), inspection.toString());
 
@@ -229,6 +231,53 @@ private Q_SLOTS:
         pull({{sites(), site, makeServerState(3, {{u"name"_s, u"North"_s}})}});
         QCOMPARE(record(synced).sync.state, SyncState::Synced);
         QCOMPARE(push(), u"+b");
+    }
+
+    void rejectedChildContinuesAfterParentIsRestored()
+    {
+        const RecordId site = addSite(u"North"_s);
+        push();
+        const RecordId inspection = addInspection(u"a"_s, site);
+        reject(m_fixture->lease());
+        pull({{sites(), site, makeServerState(2, {}, true)}});
+        QCOMPARE(attentionReason(inspection), u"the site \"North\" has been deleted on another device");
+        QCOMPARE(push(), QString());
+        pull({{sites(), site, makeServerState(3, {{u"name"_s, u"North"_s}})}});
+        QCOMPARE(push(), u"+a");
+    }
+
+    void rejectedDeletionContinuesAfterLastChild()
+    {
+        const RecordId site = addSite(u"North"_s);
+        const RecordId other = addSite(u"South"_s);
+        const RecordId deleted = addInspection(u"a"_s, site);
+        const RecordId moved = addInspection(u"b"_s, site);
+        push();
+        unwrap(store().remove(QList{site}));
+        reject(m_fixture->lease());
+        unwrap(store().remove(QList{deleted}));
+        QCOMPARE(push(), u"-a");
+        pull({{record(moved).collection, moved,
+               makeServerState(2, {{u"name"_s, u"b"_s}, {u"site"_s, other.toString()}})}});
+        QCOMPARE(push(), u"-North");
+
+        unwrap(store().remove(QList{other}));
+        reject(m_fixture->lease());
+        unwrap(store().remove(QList{moved}));
+        QCOMPARE(push(), u"-b | -South");
+    }
+
+    void parentThatIsSetAsideIsNotMissing()
+    {
+        const RecordId site = RecordId::random(m_fixture->random);
+        const RecordId inspection = RecordId::random(m_fixture->random);
+        RemoteRecord invalid{sites(), site, makeServerState(1, {{u"name"_s, QString(3000, u'x')}})};
+        invalid.error = u"the name is too long"_s;
+        pull({invalid,
+              {*siteSchema().find(u"inspections"_s), inspection,
+               makeServerState(1, {{u"site"_s, site.toString()}})}});
+        QCOMPARE(record(inspection).sync.state, SyncState::Synced);
+        QCOMPARE(orphans(), QList<RecordId>());
     }
 
     void attemptedChildCanLeaveDeletedParent()

@@ -125,7 +125,7 @@ private Q_SLOTS:
         insertTasks(*open(taskCollection()), values);
         for (const Collection &descriptor : {withoutFields(taskCollection(), {u"done"_s}), taskCollection()})
             QCOMPARE(unwrap(selectOne(*open(descriptor), u"SELECT total_changes()"_s, readNumber)),
-                     2500 + 1); // and the layout
+                     2500 + (descriptor.field(u"done"_s) ? 1 : 2)); // and the layout and a removed field
     }
 
     void currentDatabaseOpensWithoutWriteLock()

@@ -89,6 +89,18 @@ private Q_SLOTS:
         QCOMPARE(tasks.value(0).fields.get<QString>(u"note"_s), u"green");
     }
 
+    void removedFieldKeepsItsRules()
+    {
+        QVERIFY(open(schemaWith({title, tags, parentTask, owner})));
+        for (const Field &field :
+             {changed(note, &Field::type, Field::Integer), changed(note, &Field::maximumCodePoints, 2)}) {
+            const auto opened = open(schemaWith({title, tags, parentTask, owner, field}));
+            QVERIFY(!opened);
+            QVERIFY2(opened.error().detail.contains(u"\"note\""), qPrintable(opened.error().detail));
+        }
+        QVERIFY(open(schemaWith({title, tags, parentTask, owner, note})));
+    }
+
     void emptyCollectionCanChangeFreely()
     {
         m_path = m_folder->filePath(u"empty.sqlite"_s);
@@ -104,6 +116,8 @@ private Q_SLOTS:
             unwrap(store->records(Query(u"tasks"_s).where(u"owner"_s, Query::Equal, m_user.toString())));
         QCOMPARE(tasks.size(), 1);
         QCOMPARE(tasks.first().references.value(u"owner"_s).value(u"note"_s), u"Ann"_s);
+        QVERIFY2(!open(schemaWith({title, note, changed(owner, &Field::maximumCodePoints, 5)})),
+                 "An id is longer.");
     }
 
 private:
