@@ -18,27 +18,29 @@ target_link_libraries(daybook_diagnostics PUBLIC daybook_core)
 # Trackers, account settings and statistics. Needs no other Qt module than Qt Core.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(muparser REQUIRED IMPORTED_TARGET muparser)
-add_library(daybook_tracker STATIC
+file(GLOB subject_sources CONFIGURE_DEPENDS subjects/*/*.cpp subjects/*/*.h)
+add_library(daybook_tracker STATIC ${subject_sources}
   calendar/accountsettings.cpp calendar/accountsettings.h
   calendar/calendar.cpp calendar/calendar.h
   calendar/datepattern.cpp calendar/datepattern.h
+  calendar/datetimeformat.cpp calendar/datetimeformat.h
   calendar/dueitem.h
   calendar/recurrence.cpp calendar/recurrence.h
   calendar/reminder.cpp calendar/reminder.h
   calendar/schedule.cpp calendar/schedule.h
   calendar/timeresolver.cpp calendar/timeresolver.h
+  calendar/typeddatetime.cpp calendar/typeddatetime.h
+  checks/checkedentry.cpp checks/checkedentry.h
   query/entryfilter.cpp query/entryfilter.h
   query/entryorder.cpp query/entryorder.h
   query/exportscope.h
   statistics/calculatedreadings.cpp statistics/calculatedreadings.h
-  statistics/cumulativespending.cpp statistics/cumulativespending.h
   statistics/dailyseries.cpp statistics/dailyseries.h
   statistics/dailytotals.cpp statistics/dailytotals.h
   statistics/downsampler.cpp statistics/downsampler.h
   statistics/fieldcomparison.cpp statistics/fieldcomparison.h
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
-  statistics/fillupreadings.cpp statistics/fillupreadings.h
   statistics/labelspending.cpp statistics/labelspending.h
   statistics/meterseries.cpp statistics/meterseries.h
   statistics/reading.h
@@ -47,10 +49,7 @@ add_library(daybook_tracker STATIC
   statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
   tracker/calculator.cpp tracker/calculator.h
-  tracker/checkedentry.cpp tracker/checkedentry.h
   tracker/entrycontent.cpp tracker/entrycontent.h
-  tracker/payment.cpp tracker/payment.h
-  tracker/paymentmatcher.cpp tracker/paymentmatcher.h
   tracker/storedtracker.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerdisplay.cpp tracker/trackerdisplay.h
@@ -62,7 +61,6 @@ add_library(daybook_tracker STATIC
   tracker/trackerview.cpp tracker/trackerview.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h
-  tracker/editing/labelbudget.cpp tracker/editing/labelbudget.h
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
   tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
   tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h
@@ -74,6 +72,16 @@ target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_proto
 set_source_files_properties(units/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The headers of muparser define macros.
 set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+# Embeds the icon of each subject in TARGET, as PREFIX/subject-NAME.svg.
+function(daybook_add_subject_icons target prefix)
+  file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/models/subjects/*/*.svg)
+  foreach(icon IN LISTS icons)
+    cmake_path(GET icon FILENAME name)
+    set_source_files_properties(${icon} PROPERTIES QT_RESOURCE_ALIAS ${name})
+  endforeach()
+  qt_add_resources(${target} ${target}_subjects PREFIX ${prefix} FILES ${icons})
+endfunction()
 
 # Converts the records of Daybook 2.0 and earlier. The server uses this library too.
 add_library(daybook_conversion STATIC
@@ -148,15 +156,13 @@ add_library(daybook_entrystore STATIC
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.
-add_library(daybook_importexport STATIC
+file(GLOB subject_import_sources CONFIGURE_DEPENDS subjects/*/import/*.cpp subjects/*/import/*.h)
+add_library(daybook_importexport STATIC ${subject_import_sources}
   export/exporter.cpp export/exporter.h
   import/csvexportparser.cpp import/csvexportparser.h
   import/exportreader.cpp import/exportreader.h
   import/importer.cpp import/importer.h
   import/importhistory.cpp import/importhistory.h
-  import/incomeclassifier.cpp import/incomeclassifier.h
-  import/pairfinder.cpp import/pairfinder.h
-  import/payeelabels.cpp import/payeelabels.h
   import/profilestore.cpp import/profilestore.h
   import/rowidentity.cpp import/rowidentity.h
   import/rowmatcher.cpp import/rowmatcher.h
@@ -178,11 +184,9 @@ target_link_libraries(daybook_oldfiles PUBLIC daybook_conversion daybook_entryst
 # Item models, which read through the RecordSource interface, and the other code for typed and displayed text.
 add_library(daybook_items STATIC
   items/attemptmodel.cpp items/attemptmodel.h
-  items/datetimeformat.cpp items/datetimeformat.h
   items/datewatcher.cpp items/datewatcher.h
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
-  items/typeddatetime.cpp items/typeddatetime.h
   setup/trackersetup.cpp setup/trackersetup.h)
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 

@@ -27,12 +27,12 @@ daybook_test_group(core
   LINK daybook_formats LABELS asan)
 daybook_test_group(protocol FOLDERS sync/internal/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
-  FOLDERS sync/storage models/setup models/store models/import
+  FOLDERS sync/storage models/subjects models/store models/import
   EXCLUDE parsers/
   LINK daybook_importexport daybook_items daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
-daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
+daybook_test_group(items WIDGETS FOLDERS models/calendar models/items LINK daybook_items LABELS asan)
 daybook_test_group(client FOLDERS sync/network sync/account sync/management sync/worker
   LINK daybook_client daybook_entrystore daybook_management daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
 

@@ -1,5 +1,6 @@
 # The widgets. They display values and item models, and report user actions through signals.
-add_library(daybook_ui STATIC
+file(GLOB subject_sources CONFIGURE_DEPENDS subjects/*/*.cpp subjects/*/*.h)
+add_library(daybook_ui STATIC ${subject_sources}
   account/accountprompts.cpp account/accountprompts.h
   account/addcomputerdialog.cpp account/addcomputerdialog.h
   account/addphonedialog.cpp account/addphonedialog.h
@@ -20,14 +21,11 @@ add_library(daybook_ui STATIC
   backup/backupfolderedit.cpp backup/backupfolderedit.h
   backup/restoredialog.cpp backup/restoredialog.h
   backup/restoremodel.cpp backup/restoremodel.h
-  chart/calendarrenderer.cpp chart/calendarrenderer.h
   chart/chartaxis.cpp chart/chartaxis.h
   chart/chartdata.cpp chart/chartdata.h
   chart/chartrenderer.cpp chart/chartrenderer.h
   chart/chartview.cpp chart/chartview.h
   chart/fieldcomparisonrenderer.cpp chart/fieldcomparisonrenderer.h
-  chart/habitcalendar.cpp chart/habitcalendar.h
-  chart/dosetable.cpp chart/dosetable.h
   chart/labelbreakdown.cpp chart/labelbreakdown.h
   chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
@@ -41,31 +39,32 @@ add_library(daybook_ui STATIC
   diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
   diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
+  editor/changedateedit.cpp editor/changedateedit.h
   editor/datetimeedit.cpp editor/datetimeedit.h
   editor/entryeditdialog.cpp editor/entryeditdialog.h
   editor/entryform.cpp editor/entryform.h
   editor/entryinputs.cpp editor/entryinputs.h
   editor/entrylookup.h
   editor/entryvalidation.cpp editor/entryvalidation.h
-  editor/journaledit.cpp editor/journaledit.h
   editor/suggestionedit.cpp editor/suggestionedit.h
   editor/timestampedit.cpp editor/timestampedit.h
+  editor/trackerdialog.cpp editor/trackerdialog.h
+  editor/unitinput.cpp editor/unitinput.h
   editor/valueedit.cpp editor/valueedit.h
   editor/valueinput.cpp editor/valueinput.h
-  entries/columnlayout.cpp entries/columnlayout.h
+  entries/cells/columnlayout.cpp entries/cells/columnlayout.h
+  entries/cells/entrydelegate.cpp entries/cells/entrydelegate.h
+  entries/cells/syncbadgeproxymodel.cpp entries/cells/syncbadgeproxymodel.h
   entries/daygriddialog.cpp entries/daygriddialog.h
   entries/deletedentrymodel.cpp entries/deletedentrymodel.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
-  entries/entrydelegate.cpp entries/entrydelegate.h
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
-  entries/journaldelegate.cpp entries/journaldelegate.h
   entries/recentlydeleteddialog.cpp entries/recentlydeleteddialog.h
   entries/roweditor.cpp entries/roweditor.h
   entries/searchfield.cpp entries/searchfield.h
   entries/selectionsummary.cpp entries/selectionsummary.h
-  entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
   entries/unsyncedrecordlist.cpp entries/unsyncedrecordlist.h
   help/aboutdialog.cpp help/aboutdialog.h
   help/userguidewindow.cpp help/userguidewindow.h
@@ -90,7 +89,6 @@ add_library(daybook_ui STATIC
   mainwindow/toast.cpp mainwindow/toast.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
   today/figuretiles.cpp today/figuretiles.h
-  today/habitstrip.cpp today/habitstrip.h
   today/todaypage.cpp today/todaypage.h
   today/tilelayout.cpp today/tilelayout.h
   today/trackercard.cpp today/trackercard.h
@@ -118,7 +116,6 @@ add_library(daybook_ui STATIC
   recurring/dueitemdialog.cpp recurring/dueitemdialog.h
   recurring/recurrenceeditdialog.cpp recurring/recurrenceeditdialog.h
   recurring/recurrencelistdialog.cpp recurring/recurrencelistdialog.h
-  report/pagelayout.cpp report/pagelayout.h
   report/report.h
   report/reportdialog.cpp report/reportdialog.h
   report/reportdocument.cpp report/reportdocument.h
@@ -128,26 +125,22 @@ add_library(daybook_ui STATIC
   sidebar/sidebar.cpp sidebar/sidebar.h
   sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
-  trackers/changedateedit.cpp trackers/changedateedit.h
   trackers/currencydialog.cpp trackers/currencydialog.h
   trackers/formulaeditor.cpp trackers/formulaeditor.h
-  trackers/labelbudgetdialog.cpp trackers/labelbudgetdialog.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
   trackers/mergequestionlist.cpp trackers/mergequestionlist.h
   trackers/scheduleedit.cpp trackers/scheduleedit.h
-  trackers/tariffdialog.cpp trackers/tariffdialog.h
   trackers/trackeractions.cpp trackers/trackeractions.h
   trackers/trackerchoicedialog.cpp trackers/trackerchoicedialog.h
-  trackers/trackerdialog.cpp trackers/trackerdialog.h
   trackers/trackereditdialog.cpp trackers/trackereditdialog.h
   trackers/trackerfieldseditor.cpp trackers/trackerfieldseditor.h
   trackers/unitcorrectiondialog.cpp trackers/unitcorrectiondialog.h
-  trackers/unitinput.cpp trackers/unitinput.h
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
   widgets/choicebuttons.cpp widgets/choicebuttons.h
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
+  widgets/pagelayout.cpp widgets/pagelayout.h
   widgets/painting.cpp widgets/painting.h
   widgets/printabletext.cpp widgets/printabletext.h
   widgets/progressdialog.cpp widgets/progressdialog.h
@@ -169,6 +162,7 @@ file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 set_source_files_properties(${PROJECT_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE_ALIAS LICENSE)
 qt_add_resources(daybook_ui daybook PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources
   FILES ${icons} ${PROJECT_SOURCE_DIR}/resources/docs/user-guide.md ${PROJECT_SOURCE_DIR}/LICENSE)
+daybook_add_subject_icons(daybook_ui /daybook/icons)
 
 # Embeds every translation of Daybook. Qt's own translations have another license, and stay separate files.
 file(GLOB ts_files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/daybook_*.ts)

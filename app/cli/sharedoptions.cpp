@@ -1,7 +1,7 @@
 #include "app/cli/sharedoptions.h"
 
 #include "app/platform/terminal.h"
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 #include "models/tracker/valuetext.h"
 
 #include <DaybookSync/ServerAddress>

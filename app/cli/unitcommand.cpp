@@ -3,7 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 #include "sync/internal/text.h"
 
 namespace daybook {

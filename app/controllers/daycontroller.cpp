@@ -1,18 +1,18 @@
 #include "app/controllers/daycontroller.h"
 
 #include "app/controllers/entrycontroller.h"
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/store/entrystore.h"
 #include "sync/internal/textsearch.h"
 #include "ui/actions/mainwindowactions.h"
-#include "ui/chart/habitcalendar.h"
 #include "ui/chart/trackerchart.h"
+#include "ui/editor/trackerdialog.h"
 #include "ui/entries/daygriddialog.h"
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/accountstate.h"
-#include "ui/trackers/trackerdialog.h"
+#include "ui/subjects/habit/habitcalendar.h"
 
 #include <QAction>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/jobs/bulkeditjob.h"
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/entries/entryactions.h"
 #include "ui/presentation/largelist.h"

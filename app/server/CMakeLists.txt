@@ -114,9 +114,7 @@ target_link_libraries(daybook_server_options
   PRIVATE daybook_conversion CLI11::CLI11)
 file(GLOB web_files CONFIGURE_DEPENDS web/*.css web/*.html web/*.js web/*.png web/*.webmanifest)
 qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
-file(GLOB subject_icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/subject-*.svg)
-qt_add_resources(daybook_server_options web_icons PREFIX /web BASE ${PROJECT_SOURCE_DIR}/resources/icons
-  FILES ${subject_icons})
+daybook_add_subject_icons(daybook_server_options /web)
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
 add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/checks/checkedentry.h"
 #include "models/import/types/importedentry.h"
-#include "models/tracker/checkedentry.h"
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/RecordChange>

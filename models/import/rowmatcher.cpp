@@ -2,12 +2,12 @@
 
 #include "models/entry/entryscan.h"
 #include "models/entry/importedid.h"
-#include "models/import/incomeclassifier.h"
-#include "models/import/pairfinder.h"
 #include "models/import/rowidentity.h"
 #include "models/import/version1ids.h"
 #include "models/store/entrystore.h"
-#include "models/tracker/paymentmatcher.h"
+#include "models/subjects/money/import/incomeclassifier.h"
+#include "models/subjects/money/import/pairfinder.h"
+#include "models/subjects/money/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
 
 #include <map>

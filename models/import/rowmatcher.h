@@ -1,8 +1,8 @@
 #pragma once
 
 #include "models/import/importwriter.h"
-#include "models/import/payeelabels.h"
 #include "models/import/planning/importplan.h"
+#include "models/subjects/money/import/payeelabels.h"
 
 #include <DaybookSync/Progress>
 

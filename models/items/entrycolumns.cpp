@@ -1,7 +1,7 @@
 #include "models/items/entrycolumns.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
-#include "models/items/datetimeformat.h"
 #include "models/items/entrytablemodel.h"
 #include "models/tracker/valuetext.h"
 

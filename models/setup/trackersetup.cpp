@@ -1,7 +1,7 @@
 #include "models/setup/trackersetup.h"
 
-#include "models/items/datetimeformat.h"
-#include "models/items/typeddatetime.h"
+#include "models/calendar/datetimeformat.h"
+#include "models/calendar/typeddatetime.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"

@@ -2,7 +2,7 @@
 
 #include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"
-#include "models/tracker/paymentmatcher.h"
+#include "models/subjects/money/paymentmatcher.h"
 
 #include <DaybookSync/RecordReader>
 

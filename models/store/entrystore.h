@@ -2,12 +2,12 @@
 
 #include "models/calendar/calendar.h"
 #include "models/calendar/dueitem.h"
+#include "models/checks/checkedentry.h"
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
-#include "models/tracker/checkedentry.h"
+#include "models/subjects/money/payment.h"
 #include "models/tracker/editing/trackermerge.h"
 #include "models/tracker/editing/unitcorrection.h"
-#include "models/tracker/payment.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/DatabaseHandle>

@@ -1,10 +1,10 @@
 #include "models/store/readingquery.h"
 
 #include "models/statistics/calculatedreadings.h"
-#include "models/statistics/fillupreadings.h"
 #include "models/store/dueitems.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
+#include "models/subjects/car/fillupreadings.h"
 #include "sync/internal/textsearch.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "models/tracker/unusualvalue.h"
 
+#include "models/subjects/money/payment.h"
+#include "models/subjects/money/paymentmatcher.h"
 #include "models/tracker/entrycontent.h"
-#include "models/tracker/payment.h"
-#include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "models/tracker/valuetext.h"
 
-#include "models/tracker/checkedentry.h"
-#include "models/tracker/payment.h"
+#include "models/checks/checkedentry.h"
+#include "models/subjects/money/payment.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -9,7 +9,6 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "ui/chart/chartview.h"
-#include "ui/chart/habitcalendar.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/editor/timestampedit.h"
@@ -23,7 +22,8 @@
 #include "ui/pages/trackernotice.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
-#include "ui/trackers/labelbudgetdialog.h"
+#include "ui/subjects/habit/habitcalendar.h"
+#include "ui/subjects/money/labelbudgetdialog.h"
 
 #include <QClipboard>
 #include <QComboBox>

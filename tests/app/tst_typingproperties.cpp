@@ -1,4 +1,4 @@
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/tracker/valuetext.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"

@@ -1,6 +1,6 @@
 #include "ui/actions/mainwindowactions.h"
 
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 #include "models/tracker/tracker.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"

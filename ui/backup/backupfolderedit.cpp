@@ -1,6 +1,6 @@
 #include "ui/backup/backupfolderedit.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "sync/internal/widgets/widgetutils.h"
 

@@ -1,6 +1,6 @@
 #include "ui/backup/restoredialog.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/placeholderlabel.h"
 #include "sync/internal/widgets/savefiledialog.h"

@@ -1,6 +1,6 @@
 #include "ui/chart/chartdata.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
 #include "ui/widgets/painting.h"

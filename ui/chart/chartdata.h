@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/statistics/cumulativespending.h"
 #include "models/statistics/statistics.h"
+#include "models/subjects/money/cumulativespending.h"
 
 #include <QCoreApplication>
 #include <QPalette>

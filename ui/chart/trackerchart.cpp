@@ -3,10 +3,10 @@
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "ui/chart/chartview.h"
-#include "ui/chart/dosetable.h"
-#include "ui/chart/habitcalendar.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
+#include "ui/subjects/habit/habitcalendar.h"
+#include "ui/subjects/medication/dosetable.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/items/typeddatetime.h"
+#include "models/calendar/typeddatetime.h"
 
 #include <QLineEdit>
 

@@ -3,7 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
-#include "ui/editor/journaledit.h"
+#include "ui/subjects/journal/journaledit.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>

@@ -1,8 +1,8 @@
 #include "ui/editor/entryinputs.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/subjects/money/payment.h"
 #include "models/tracker/editing/trackertemplates.h"
-#include "models/tracker/payment.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/checkedentry.h"
+#include "models/checks/checkedentry.h"
 
 #include <variant>
 

@@ -1,6 +1,6 @@
 #include "ui/editor/timestampedit.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/editor/datetimeedit.h"
 

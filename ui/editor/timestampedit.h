@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/calendar/typeddatetime.h"
 #include "models/entry/entrytime.h"
-#include "models/items/typeddatetime.h"
 
 #include <QWidget>
 

@@ -1,9 +1,9 @@
 #include "ui/entries/daygriddialog.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
-#include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 #include "models/tracker/valuetext.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryvalidation.h"

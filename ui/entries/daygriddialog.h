@@ -1,8 +1,8 @@
 #pragma once
 
 #include "models/calendar/calendar.h"
-#include "models/tracker/checkedentry.h"
-#include "ui/trackers/trackerdialog.h"
+#include "models/checks/checkedentry.h"
+#include "ui/editor/trackerdialog.h"
 
 #include <functional>
 

@@ -1,6 +1,6 @@
 #include "ui/entries/deletedentrymodel.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 

@@ -7,11 +7,11 @@
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
+#include "ui/editor/trackerdialog.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/mappingeditor.h"
-#include "ui/trackers/trackerdialog.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/prompts.h"
 

@@ -1,10 +1,10 @@
 #include "ui/entries/entrytableview.h"
 
-#include "ui/entries/columnlayout.h"
-#include "ui/entries/entrydelegate.h"
-#include "ui/entries/journaldelegate.h"
+#include "ui/entries/cells/columnlayout.h"
+#include "ui/entries/cells/entrydelegate.h"
+#include "ui/entries/cells/syncbadgeproxymodel.h"
 #include "ui/entries/roweditor.h"
-#include "ui/entries/syncbadgeproxymodel.h"
+#include "ui/subjects/journal/journaldelegate.h"
 
 #include <QEvent>
 #include <QHeaderView>

@@ -1,6 +1,6 @@
 #include "ui/pages/dueitemlist.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"
 #include "sync/internal/widgets/iconlabel.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/entrypage.h"
 
-#include "models/tracker/editing/labelbudget.h"
+#include "models/subjects/money/labelbudget.h"
 #include "models/tracker/trackerview.h"
 #include "models/units/unit.h"
 #include "sync/internal/textsearch.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/trackernotice.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/tracker/editing/trackermerge.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/unlikelyentriesdialog.h"

@@ -1,6 +1,6 @@
 #include "ui/pages/unlikelyentriesdialog.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/screenfitter.h"

@@ -1,7 +1,7 @@
 #include "ui/presentation/entrytext.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
-#include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/trackerrecord.h"

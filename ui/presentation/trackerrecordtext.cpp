@@ -1,7 +1,7 @@
 #include "ui/presentation/trackerrecordtext.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
-#include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"

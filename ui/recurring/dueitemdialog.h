@@ -1,9 +1,9 @@
 #pragma once
 
 #include "models/calendar/dueitem.h"
-#include "models/tracker/checkedentry.h"
+#include "models/checks/checkedentry.h"
 #include "models/tracker/trackerlist.h"
-#include "ui/trackers/trackerdialog.h"
+#include "ui/editor/trackerdialog.h"
 
 namespace daybook {
 

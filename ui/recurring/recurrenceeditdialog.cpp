@@ -1,6 +1,6 @@
 #include "ui/recurring/recurrenceeditdialog.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryinputs.h"

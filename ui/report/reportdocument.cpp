@@ -1,14 +1,14 @@
 #include "ui/report/reportdocument.h"
 
-#include "models/items/datetimeformat.h"
-#include "models/statistics/cumulativespending.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/statistics/figuretext.h"
+#include "models/subjects/money/cumulativespending.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "ui/chart/calendarrenderer.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/fieldcomparisonrenderer.h"
 #include "ui/presentation/theme.h"
 #include "ui/report/reporttables.h"
+#include "ui/subjects/habit/calendarrenderer.h"
 #include "ui/widgets/printabletext.h"
 
 #include <QBuffer>

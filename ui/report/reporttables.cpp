@@ -1,6 +1,6 @@
 #include "ui/report/reporttables.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/statistics/fieldscale.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/calculator.h"

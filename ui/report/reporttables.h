@@ -1,7 +1,7 @@
 #pragma once
 
-#include "ui/report/pagelayout.h"
 #include "ui/report/report.h"
+#include "ui/widgets/pagelayout.h"
 
 namespace daybook {
 

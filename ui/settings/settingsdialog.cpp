@@ -1,7 +1,7 @@
 #include "ui/settings/settingsdialog.h"
 
-#include "models/items/datetimeformat.h"
-#include "models/items/typeddatetime.h"
+#include "models/calendar/datetimeformat.h"
+#include "models/calendar/typeddatetime.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/presentation/translations.h"

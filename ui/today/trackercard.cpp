@@ -13,7 +13,7 @@
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/theme.h"
-#include "ui/today/habitstrip.h"
+#include "ui/subjects/habit/habitstrip.h"
 #include "ui/widgets/choicebuttons.h"
 #include "ui/widgets/painting.h"
 

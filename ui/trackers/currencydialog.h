@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/editing/unitcorrection.h"
-#include "ui/trackers/trackerdialog.h"
+#include "ui/editor/trackerdialog.h"
 
 namespace daybook {
 

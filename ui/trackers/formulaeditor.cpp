@@ -4,10 +4,10 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
+#include "ui/editor/changedateedit.h"
+#include "ui/editor/trackerdialog.h"
+#include "ui/editor/unitinput.h"
 #include "ui/editor/valueedit.h"
-#include "ui/trackers/changedateedit.h"
-#include "ui/trackers/trackerdialog.h"
-#include "ui/trackers/unitinput.h"
 
 #include <QComboBox>
 #include <QGridLayout>

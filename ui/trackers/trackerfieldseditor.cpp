@@ -8,10 +8,10 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
+#include "ui/editor/trackerdialog.h"
+#include "ui/editor/unitinput.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/trackers/trackerdialog.h"
-#include "ui/trackers/unitinput.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,6 +1,6 @@
 #include "app/server/trackers/readingbuilder.h"
 
-#include "models/tracker/checkedentry.h"
+#include "models/checks/checkedentry.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/import/parsers/datetimeparser.h"
-#include "models/tracker/payment.h"
+#include "models/subjects/money/payment.h"
 
 namespace daybook {
 

@@ -1,4 +1,4 @@
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/store/daybookschema.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/integration/robustness/inprocesssystem.h"

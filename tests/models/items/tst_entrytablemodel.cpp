@@ -1,6 +1,6 @@
 #include "models/items/entrytablemodel.h"
 
-#include "models/items/datetimeformat.h"
+#include "models/calendar/datetimeformat.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"

@@ -1,6 +1,6 @@
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
-#include "models/tracker/editing/labelbudget.h"
+#include "models/subjects/money/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/readinglist.h"

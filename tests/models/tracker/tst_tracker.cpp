@@ -1,6 +1,6 @@
+#include "models/subjects/money/paymentmatcher.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
-#include "models/tracker/paymentmatcher.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/unusualvalue.h"

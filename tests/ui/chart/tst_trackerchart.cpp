@@ -6,7 +6,7 @@
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
-#include "ui/entries/entrydelegate.h"
+#include "ui/entries/cells/entrydelegate.h"
 #include "ui/entries/searchfield.h"
 
 #include <QAccessible>

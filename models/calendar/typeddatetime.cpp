@@ -1,0 +1,185 @@
+#include "models/calendar/typeddatetime.h"
+
+#include "models/calendar/datepattern.h"
+#include "models/calendar/datetimeformat.h"
+
+#include <QMap>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Folds the case of \p text, and replaces the characters that keyboards lack.
+QString toKeyboardText(const QString &text)
+{
+    QString result;
+    const auto characters = text.toCaseFolded().replace(u'’', u'\'').toUcs4();
+    for (const char32_t c : characters) {
+        if (QChar::isDigit(c))
+            result += QString::number(QChar::digitValue(c));
+        else if (QChar::isSpace(c))
+            result += u' ';
+        else if (QChar::category(c) != QChar::Other_Format)
+            result += QChar::fromUcs4(c);
+    }
+    return result;
+}
+
+/// Reads the start of a text according to a QDateTime format. QLocale::toDateTime() cannot do this, because
+/// it requires leading zeros and the exact spaces, and puts two-digit years into the 1900s.
+struct DateFormatReader
+{
+    QLocale locale;
+    QString text;                ///< the unread part, converted with toKeyboardText()
+    QMap<char, int> fields = {}; ///< by format letter; `E` is the weekday
+
+    bool read(const QString &format)
+    {
+        return std::ranges::all_of(splitDateFormat(format),
+                                   [this](const QString &token) { return readToken(token); });
+    }
+
+    bool readToken(QString token)
+    {
+        const char letter = token.front().toLatin1();
+        if (token.startsWith(u"ddd"))
+            return readName('E', 7, [this](int day, auto length) { return locale.dayName(day, length); });
+        if (token.startsWith(u"MMM"))
+            return readName('M', 12,
+                            [this](int month, auto length) { return locale.monthName(month, length); });
+        switch (letter) {
+        case 'a':
+        case 'A':
+            return readName('a', 2,
+                            [this](int half, auto) { return half == 1 ? locale.amText() : locale.pmText(); });
+        case 'd':
+        case 'M': return readNumber(letter, 1, 2);
+        case 'h':
+        case 'H': return readNumber('h', 1, 2);
+        case 'm': return readNumber(letter, token.size(), 2);
+        case 'y':
+            if (!readNumber(letter, token.size(), token.size()))
+                return false;
+            if (token.size() == 2)
+                fields[letter] = expandTwoDigitYear(fields[letter]);
+            return true;
+        default: return readLiteral(token.remove(u'\''));
+        }
+    }
+
+    /// Reads \p literal, whose spaces, points and commas are optional.
+    bool readLiteral(const QString &literal)
+    {
+        const QString expected = toKeyboardText(literal);
+        for (const QChar c : expected) {
+            if (text.startsWith(c))
+                text.remove(0, 1);
+            else if (!QStringView(u" .,").contains(c))
+                return false;
+        }
+        return true;
+    }
+
+    bool readNumber(char field, qsizetype minDigits, qsizetype maxDigits)
+    {
+        qsizetype digits = 0;
+        while (digits < text.size() && text.at(digits).isDigit())
+            ++digits;
+        fields[field] = QStringView(text).first(digits).toInt();
+        text.remove(0, digits);
+        return digits >= minDigits && digits <= maxDigits;
+    }
+
+    /// Reads the longest of the names that \p nameOf returns for 1 to \p count.
+    bool readName(char field, int count, const auto &nameOf)
+    {
+        const QString start = text;
+        for (int number = 1; number <= count; ++number) {
+            for (const auto length : {QLocale::LongFormat, QLocale::ShortFormat}) {
+                DateFormatReader attempt{locale, start};
+                if (attempt.readLiteral(nameOf(number, length)) && attempt.text.size() < text.size()) {
+                    text = attempt.text;
+                    fields[field] = number;
+                }
+            }
+        }
+        return fields.contains(field);
+    }
+};
+
+QTime parseTypedTime(const QString &text, const QLocale &locale)
+{
+    for (const QString &format : {timeFormat(locale), u"H:mm"_s, u"h:mm AP"_s, u"h AP"_s}) {
+        DateFormatReader reader{locale, text};
+        if (!reader.read(format) || !reader.text.isEmpty())
+            continue;
+        const int hour = reader.fields.value('h');
+        const int minute = reader.fields.value('m');
+        const int half = reader.fields.value('a'); // 1 for AM, 2 for PM, and 0 for a 24-hour time
+        if (half == 0)
+            return {hour, minute};
+        if (hour <= 12)
+            return {hour % 12 + (half - 1) * 12, minute};
+    }
+    return {};
+}
+
+/// Returns each date that \p text can start with, together with the rest of the text.
+QList<std::pair<QDate, QString>> leadingDates(const QString &text, const QLocale &locale, QDate today)
+{
+    QList<std::pair<QDate, QString>> dates;
+    for (const QString &format :
+         {dateFormat(locale), dateFormat(locale).replace(u"yyyy"_s, u"yy"_s), u"yyyy-MM-dd"_s,
+          locale.dateFormat(QLocale::LongFormat), namedDateFormat(locale, u"yMdE"),
+          namedDateFormat(locale, u"yMd"), namedDateFormat(locale, u"MdE"), namedDateFormat(locale, u"Md")}) {
+        DateFormatReader reader{locale, text};
+        if (!reader.read(format) || !reader.readLiteral(u", "_s))
+            continue;
+        // A weekday decides between the two years. Otherwise "Dec 30" in January means the previous year.
+        const auto dateIn = [&](int year) { return QDate(year, reader.fields['M'], reader.fields['d']); };
+        QList<int> years = today.isValid() ? QList{today.year(), today.year() - 1} : QList<int>();
+        if (reader.fields.contains('y'))
+            years = {reader.fields['y']};
+        else if (dateIn(today.year()) > today.addMonths(1))
+            std::ranges::reverse(years);
+        for (const int year : std::as_const(years)) {
+            const QDate date = dateIn(year);
+            if (date.isValid() && reader.fields.value('E', date.dayOfWeek()) == date.dayOfWeek())
+                dates.emplaceBack(date, reader.text);
+        }
+    }
+    for (const QDate date : {today, today.addDays(-1)}) {
+        DateFormatReader reader{locale, text};
+        if (date.isValid() && reader.readLiteral(dayText(date, today, locale) + u", "_s))
+            dates.emplaceBack(date, reader.text);
+    }
+    return dates;
+}
+
+} // namespace
+
+std::optional<TypedDateTime> TypedDateTime::parse(const QString &text, const QLocale &locale, QDate today)
+{
+    QString input = toKeyboardText(text).simplified();
+    std::optional<std::chrono::minutes> offset;
+    static const QRegularExpression offsetPattern(uR"( utc(?:([+-])(0?\d|1[0-4])(?::([0-5]\d))?)?$)"_s);
+    if (const auto match = offsetPattern.match(input); match.hasMatch()) {
+        const int sign = match.capturedView(1) == u"-" ? -1 : 1;
+        offset =
+            std::chrono::minutes(sign * (match.capturedView(2).toInt() * 60 + match.capturedView(3).toInt()));
+        input.truncate(match.capturedStart());
+    }
+    if (const QTime timeOfDay = parseTypedTime(input, locale); timeOfDay.isValid())
+        return TypedDateTime{{}, timeOfDay, offset};
+    const auto dates = leadingDates(input, locale, today);
+    for (const auto &[day, rest] : dates) {
+        if (const QTime timeOfDay = parseTypedTime(rest, locale); timeOfDay.isValid() || rest.isEmpty())
+            return TypedDateTime{day, timeOfDay, offset};
+    }
+    return {};
+}
+
+} // namespace daybook

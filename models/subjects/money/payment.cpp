@@ -1,0 +1,149 @@
+#include "models/subjects/money/payment.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Returns the keys of the income fields in the currency of the spending field, which must exist.
+QStringList incomeKeys(const Tracker &tracker)
+{
+    QStringList keys;
+    for (const TrackerField &field : tracker.fields) {
+        if (field.isIncome && !field.isHidden && field.unit == tracker.spendingField()->unit)
+            keys += field.key;
+    }
+    return keys;
+}
+
+} // namespace
+
+std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entry)
+{
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending)
+        return {};
+    QSet<QString> currencies;
+    const auto amountOf = [&](const QString &key) {
+        const Quantity value = entry.values.value(key);
+        if (value.number != Decimal())
+            currencies += value.unit;
+        return value.number.thousandths();
+    };
+    const int spendingSign = spending->spendingSign < 0 ? -1 : 1;
+    const qint64 spent = amountOf(spending->key) * spendingSign;
+    qint64 income = 0;
+    for (const QStringList keys = incomeKeys(tracker); const QString &key : keys)
+        income += amountOf(key);
+    const auto amount = Decimal::fromThousandths(std::abs(spent) + income);
+    if (!amount || income < 0 || (spent == 0) == (income == 0) || currencies.size() != 1)
+        return {};
+    const QString &currency = *currencies.cbegin();
+    if (income > 0)
+        return Payment{PaymentKind::Income, *amount, currency};
+    if (spent > 0)
+        return Payment{PaymentKind::Spending, *amount, currency};
+    return Payment{PaymentKind::Refund, *amount, currency};
+}
+
+QString payeeOf(const EntryFields &entry) { return entry.payee.isEmpty() ? entry.note : entry.payee; }
+
+EntryFields withPayee(EntryFields entry, const QString &text)
+{
+    const QList<uint> codePoints = text.simplified().toUcs4().mid(0, maximumPayeeCodePoints);
+    const std::u32string payee(codePoints.cbegin(), codePoints.cend());
+    entry.payee = text == entry.note ? QString() : QString::fromStdU32String(payee).trimmed();
+    return entry;
+}
+
+QString payeeKey(const EntryFields &entry)
+{
+    static const QStringList checkWords =
+        u"check|check no|check number|check paid|chk|cheque|cheque no|chq|chèque|chèque n|scheck|scheck nr|수표"_s
+            .split(u'|');
+    const QString payee = payeeOf(entry);
+    const QString words = descriptionWords(payee);
+    if (!checkWords.contains(words))
+        return words;
+    // A statement does not name the payee of a check, so only the same number means the same payee.
+    const bool hasNumber = std::ranges::any_of(payee, [](QChar c) { return c.isDigit(); });
+    return hasNumber ? payee.simplified().toCaseFolded() : QString();
+}
+
+QString descriptionWords(const QString &text)
+{
+    // An import calls this for each row, which takes too long with a regular expression.
+    QString words;
+    qsizetype start = 0; // of the last word
+    bool hasDigit = false;
+    for (const QString folded = text.toCaseFolded() + u' '; const QChar c : folded) {
+        if (c.isLetterOrNumber() || c.isMark() || c.isSurrogate()) {
+            words += c;
+            hasDigit |= c.isDigit();
+            continue;
+        }
+        if (std::exchange(hasDigit, false))
+            words.truncate(start);
+        else if (words.size() > start)
+            words += u' ';
+        start = words.size();
+    }
+    return words.isEmpty() ? text.simplified() : words.trimmed();
+}
+
+EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)
+{
+    const auto payment = paymentOf(tracker, entry);
+    if (!payment || payment->kind == kind)
+        return entry;
+    const TrackerField &spending = *tracker.spendingField();
+    const QStringList keys = incomeKeys(tracker) << spending.key;
+    const bool isIncome = kind == PaymentKind::Income;
+    if (isIncome && keys.size() == 1)
+        return entry;
+    const bool isNegative = !isIncome && (kind == PaymentKind::Spending) == (spending.spendingSign < 0);
+    for (const QString &key : keys)
+        entry.values.remove(key);
+    const int sign = isNegative ? -1 : 1;
+    const Decimal number = *Decimal::fromThousandths(payment->amount.thousandths() * sign);
+    const QString &key = isIncome ? keys.first() : spending.key;
+    entry.values.insert(key, {number, payment->currency});
+    return entry;
+}
+
+std::optional<QString> pairedIncomeKey(const Tracker &tracker)
+{
+    if (tracker.subject() != Subject::Money)
+        return {};
+    const QStringList keys = incomeKeys(tracker);
+    return keys.isEmpty() ? std::nullopt : std::optional(keys.first());
+}
+
+Quantity withTypedSign(const Tracker &tracker, const QString &fieldKey, Quantity value)
+{
+    const TrackerField *spending = tracker.spendingField();
+    if (spending && spending->key == fieldKey && spending->spendingSign < 0 && pairedIncomeKey(tracker))
+        value.number = *Decimal::fromThousandths(-value.number.thousandths());
+    return value;
+}
+
+Tracker withIncomeField(Tracker tracker)
+{
+    if (!incomeKeys(tracker).isEmpty())
+        return tracker;
+    const TrackerField spending = *tracker.spendingField();
+    SeededRandom random(qFromBigEndian<quint64>(tracker.id.uuid().data4) + quint64(tracker.fields.size()));
+    tracker.addField({.key = {},
+                      .name = QCoreApplication::translate("TrackerTemplates", "Income"),
+                      .unit = spending.unit,
+                      .decimals = spending.decimals,
+                      .aggregation = spending.aggregation,
+                      .isIncome = true},
+                     random);
+    return tracker;
+}
+
+} // namespace daybook
