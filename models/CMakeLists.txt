@@ -15,10 +15,10 @@ add_library(daybook_diagnostics STATIC
   diagnostics/metric.cpp diagnostics/metric.h)
 target_link_libraries(daybook_diagnostics PUBLIC daybook_core)
 
-# Trackers, account settings and statistics. Needs no other Qt module than Qt Core.
+# Trackers, their subjects, account settings and statistics. Needs no other Qt module than Qt Core.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(muparser REQUIRED IMPORTED_TARGET muparser)
-file(GLOB subject_sources CONFIGURE_DEPENDS subjects/*/*.cpp subjects/*/*.h)
+file(GLOB subject_sources CONFIGURE_DEPENDS subjects/*.cpp subjects/*.h subjects/*/*.cpp subjects/*/*.h)
 add_library(daybook_tracker STATIC ${subject_sources}
   calendar/accountsettings.cpp calendar/accountsettings.h
   calendar/calendar.cpp calendar/calendar.h
@@ -31,23 +31,36 @@ add_library(daybook_tracker STATIC ${subject_sources}
   calendar/timeresolver.cpp calendar/timeresolver.h
   calendar/typeddatetime.cpp calendar/typeddatetime.h
   checks/checkedentry.cpp checks/checkedentry.h
+  checks/plausibility.cpp checks/plausibility.h
+  figures/figurebuilder.cpp figures/figurebuilder.h
+  figures/figuretext.h
+  figures/numbertext.cpp figures/numbertext.h
+  figures/omissiontext.cpp figures/omissiontext.h
+  figures/periodtext.cpp figures/periodtext.h
+  figures/summarytext.cpp figures/summarytext.h
+  figures/targettext.cpp figures/targettext.h
   query/entryfilter.cpp query/entryfilter.h
   query/entryorder.cpp query/entryorder.h
   query/exportscope.h
+  setup/setupeditor.cpp setup/setupeditor.h
+  setup/setupquestion.h
+  statistics/breakdown.cpp statistics/breakdown.h
   statistics/calculatedreadings.cpp statistics/calculatedreadings.h
   statistics/dailyseries.cpp statistics/dailyseries.h
   statistics/dailytotals.cpp statistics/dailytotals.h
   statistics/downsampler.cpp statistics/downsampler.h
   statistics/fieldcomparison.cpp statistics/fieldcomparison.h
   statistics/fieldscale.cpp statistics/fieldscale.h
-  statistics/figuretext.cpp statistics/figuretext.h
+  statistics/history.cpp statistics/history.h
   statistics/labelspending.cpp statistics/labelspending.h
   statistics/meterseries.cpp statistics/meterseries.h
   statistics/reading.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
+  statistics/summary.cpp statistics/summary.h
   statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
+  statistics/targets.cpp statistics/targets.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/entrycontent.cpp tracker/entrycontent.h
   tracker/storedtracker.h
@@ -62,7 +75,6 @@ add_library(daybook_tracker STATIC ${subject_sources}
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
-  tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
   tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h
   units/height.cpp units/height.h
   units/rational.cpp units/rational.h
@@ -186,8 +198,7 @@ add_library(daybook_items STATIC
   items/attemptmodel.cpp items/attemptmodel.h
   items/datewatcher.cpp items/datewatcher.h
   items/entrycolumns.cpp items/entrycolumns.h
-  items/entrytablemodel.cpp items/entrytablemodel.h
-  setup/trackersetup.cpp setup/trackersetup.h)
+  items/entrytablemodel.cpp items/entrytablemodel.h)
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)

@@ -3,6 +3,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "models/entry/fieldtext.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
@@ -285,9 +286,9 @@ Result<void> checkQuoting(const TrackerList &trackers, const QString &name, cons
 /// or would end a streak.
 bool wantsDefaultValue(Console &console, const Tracker &tracker)
 {
-    const bool isDose = tracker.subject() == Subject::Medication;
+    const EntryStyle style = entryStyleOf(tracker);
     if (!console.canAsk()) {
-        if (!isDose && !tracker.isHabitToAvoid())
+        if (!traitsOf(tracker).hasPortions && !style.recordsLapses)
             return true;
         console.printWarning(
             u"The note has no VALUE, so it does not count in '%1'. "
@@ -295,9 +296,7 @@ bool wantsDefaultValue(Console &console, const Tracker &tracker)
         return false;
     }
     const QString value = formatQuantity(tracker.fields.first(), *tracker.defaultValue, QLocale::c());
-    return console.confirm(
-        (isDose ? u"Did you take the dose of %1?"_s : u"Do you want to record %1 with this note?"_s)
-            .arg(value));
+    return console.confirm(style.terminalNoteQuestion.arg(value));
 }
 
 Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arguments)

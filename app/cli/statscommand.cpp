@@ -2,8 +2,12 @@
 #include "app/cli/entrytext.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/texttable.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
+#include "models/figures/omissiontext.h"
+#include "models/figures/targettext.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/money/cashflow.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
@@ -265,13 +269,12 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     }
     if (!budgets.isEmpty())
         sections.append(budgets);
-    // The tables already have the other figures of the window.
-    static const QStringList ids =
-        u"latest label goal progress rate target income balance month monthCost cost forecast dosesToday lastDose"_s
-            .split(u' ');
+    static const QStringList idsInTables =
+        u"average morning evening trend range related total streak dailyAverage previous "
+        "fallingReading doses calculated inTarget change"_s.split(u' ');
     QString figures;
     for (const Figure &figure : summaryFigures(statistics, QLocale::c())) {
-        if (ids.contains(figure.id))
+        if (!idsInTables.contains(figure.id))
             figures += toSingleLine(u"%1  %2 (%3)"_s.arg(figure.title, figure.value, figure.detail)) + u'\n';
     }
     if (!figures.isEmpty())

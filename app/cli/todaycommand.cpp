@@ -4,8 +4,9 @@
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "app/profile/remindermarks.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/periodtext.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/subject.h"
 
 #include <QSettings>
 

@@ -3,10 +3,9 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/profile/sampledata.h"
-#include "models/setup/trackersetup.h"
 #include "models/subjects/money/labelbudget.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -344,7 +343,7 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options, cons
         }
         const CalculatedField before = *field;
         TRY(Calculator::setFormula(tracker, before.key, text, QLocale::c(),
-                                   options.constantStart.days(present).from));
+                                   options.constantStart.days(present).from, traitsOf(tracker).heightKey));
         const bool changesConstant =
             !before.constants.isEmpty() && tracker.calculatedField(before.key)->constants != before.constants;
         if (changesConstant && options.constantStart.isNull() && !options.correctsConstants)
@@ -361,11 +360,12 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options, cons
 
 Result<void> applyHeight(Tracker &tracker, const TrackerOptions &options, const Present &present, QDate today)
 {
-    if (tracker.subject() != Subject::Weight)
+    const QString height = traitsOf(tracker).heightKey;
+    if (height.isEmpty())
         return invalidDefinition(u"Only a tracker of weight has a height. Omit --height."_s);
-    SetupAnswers answers{{{SetupItem::Height, options.height}}, {SetupItem::Height}};
+    SetupAnswers answers{{{height, options.height}}, {height}};
     if (options.correctsConstants || !options.constantStart.isNull())
-        answers.corrections[SetupItem::Height] = options.correctsConstants;
+        answers.corrections[height] = options.correctsConstants;
     const QDate start = options.constantStart.isNull() ? today : options.constantStart.days(present).from;
     const SetupResult result = applySetup(tracker, answers, Calendar(), start, QLocale::c());
     if (result.problem && result.problem->kind == SetupProblem::ReplacesPast)
@@ -538,7 +538,7 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
     TRY(saveWithOptions(context, *store, tracker, options));
     TRY_ASSIGN(const ExitCode code, reportTracker(context, *store, tracker.id));
     context.console.printHint(u"Added the tracker. To record an entry, run: daybook-cli add %1 %2"_s.arg(
-        shellQuoted(name), tracker.isJournal() ? "--note TEXT"_L1 : "VALUE"_L1));
+        shellQuoted(name), traitsOf(tracker).isMainlyNote ? "--note TEXT"_L1 : "VALUE"_L1));
     return code;
 }
 

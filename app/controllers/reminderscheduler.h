@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/profile/remindermarks.h"
+#include "models/statistics/summary.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Account>

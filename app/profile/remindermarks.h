@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/statistics/summary.h"
 
 #include <DaybookSync/Account>
 

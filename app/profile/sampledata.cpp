@@ -1,8 +1,7 @@
 #include "app/profile/sampledata.h"
 
-#include "models/setup/trackersetup.h"
 #include "models/store/entrystore.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
@@ -129,8 +128,9 @@ private:
     {
         Tracker &tracker = addTracker(u"weight"_s, u"Weight"_s);
         tracker.fields[0].setGoal(Quantity(rounded(70), u"kg"_s), day(sampleDayCount - 1));
-        tracker =
-            applySetup(tracker, {{{SetupItem::Height, u"176"_s}}}, Calendar(), m_today, QLocale::c()).tracker;
+        tracker = applySetup(tracker, {{{traitsOf(tracker).heightKey, u"176"_s}}}, Calendar(), m_today,
+                             QLocale::c())
+                      .tracker;
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             const double vacationGain = 1.3 * std::exp(-std::pow((age - 140) / 18.0, 2));
             const double trend = 72.6 + 6.5 * std::pow(double(age) / sampleDayCount, 1.2) + vacationGain;

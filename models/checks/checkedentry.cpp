@@ -2,6 +2,7 @@
 
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
+#include "models/tracker/valuetext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -19,27 +20,6 @@ Result<void> checkValues(const Tracker &tracker, EntryValues &values, const Entr
         if (!field)
             return Error{ErrorKind::InvalidValue, u"%1 has no field \"%2\""_s.arg(tracker.name, value.key())};
         TRY_ASSIGN(*value, checkValue(*field, *value));
-    }
-    return {};
-}
-
-/// Finds the bank row or the recurring entry that the typed \p draft probably repeats.
-std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryFields &draft,
-                                            const AdjacentEntries &adjacent)
-{
-    if (draft.occurrence || !paymentOf(tracker, draft))
-        return {};
-    const QList<Entry> typed{{{}, draft}};
-    for (const QList<Entry> others = adjacent.earlier + adjacent.later; const Entry &other : others) {
-        const bool repeatsRule = other.fields.occurrence && !matchPayments(tracker, {other}, typed).isEmpty();
-        const bool repeatsRow = other.id.isDerived() && !matchPayments(tracker, typed, {other}).isEmpty();
-        if (!repeatsRule && !repeatsRow)
-            continue;
-        if (const auto payment = paymentOf(tracker, other.fields))
-            return UnusualValue{.reason = UnusualValue::Reason::SamePayment,
-                                .field = *tracker.spendingField(),
-                                .adjacentValue = {payment->amount, payment->currency},
-                                .adjacentDate = other.fields.recordedAt.date()};
     }
     return {};
 }
@@ -63,17 +43,29 @@ std::optional<UnusualValue> findRepeatedTypingError(const Tracker &tracker, cons
 
 } // namespace
 
-Result<Quantity> checkValue(const TrackerField &field, const Quantity &value)
+Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
+                         const QLocale &locale)
 {
-    const auto isWholeNumberIn = [thousandths = value.number.thousandths()](qint64 minimum, qint64 maximum) {
-        return thousandths % 1000 == 0 && thousandths / 1000 >= minimum && thousandths / 1000 <= maximum;
-    };
-    if (field.type == FieldType::Rating && !isWholeNumberIn(1, field.ratingWords.size()))
-        return Error{ErrorKind::InvalidValue,
-                     u"a rating must be a whole number from 1 to %1"_s.arg(field.ratingWords.size())};
-    if (field.type == FieldType::CheckMark && !isWholeNumberIn(0, 1))
-        return Error{ErrorKind::InvalidValue, u"a check mark must be x, 1 or 0"_s};
-    return field.normalized(value);
+    const QList<TrackerField> fields = tracker.visibleFields();
+    const QStringList meanings = possibleMeanings(text, fields, locale);
+    if (meanings.size() > 1)
+        return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
+    const QStringList texts = splitValues(meanings.first(), fields);
+    if (texts.size() > fields.size())
+        return Error{
+            ErrorKind::InvalidValue,
+            u"%1 values were given, but the tracker has only %2"_s.arg(texts.size()).arg(fields.size())};
+    EntryFields parsed = entry;
+    for (qsizetype i = 0; i < fields.size(); ++i) {
+        std::optional<Quantity> value;
+        if (!texts.value(i).isEmpty() || (i == 0 && texts.join(QString()).isEmpty())) {
+            TRY_ASSIGN(const Quantity typed, parseValue(fields.at(i), texts.at(i), locale));
+            value = withTypedSign(tracker, fields.at(i).key, typed);
+        }
+        parsed.setValue(fields.at(i).key, value);
+    }
+    entry = parsed;
+    return {};
 }
 
 Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker, const AdjacentEntries &adjacent,

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/unusualvalue.h"
+#include "models/checks/plausibility.h"
 
 namespace daybook {
 
@@ -18,9 +18,11 @@ Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker,
                                 const AdjacentEntries &adjacent = {},
                                 const std::optional<EntryFields> &original = {});
 
-/// Returns \p value TrackerField::normalized(). Fails with InvalidValue if \p field cannot convert its unit,
-/// or if it is not a point of a rating or a check mark.
-Result<Quantity> checkValue(const TrackerField &field, const Quantity &value);
+/// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
+/// invalid or ambiguous, if there is no value, or if there are more values than fields. Applies
+/// withTypedSign().
+Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
+                         const QLocale &locale = {});
 
 /// An entry that checkEntry() has accepted. EntryStore stores no other entries.
 class CheckedEntry

@@ -165,11 +165,11 @@ void Version2Tracker::addFields(const Fields &record)
 
     // Version 2.0 did not store the template, but its fields have the same keys in every language.
     if (record.get<bool>(u"journal"_s))
-        m_tracker.declaredSubject = Subject::Journal;
+        m_tracker.declaredSubject = u"journal"_s;
     else if (m_tracker.fields.first().key == u"doses")
-        m_tracker.declaredSubject = Subject::Medication;
+        m_tracker.declaredSubject = u"medication"_s;
     else if (m_tracker.fields.first().key == u"duration" && m_tracker.kind == TrackerKind::DailyTotal)
-        m_tracker.declaredSubject = Subject::Sleep;
+        m_tracker.declaredSubject = u"sleep"_s;
     m_tracker.applyTargetHistories();
 }
 

@@ -8,6 +8,7 @@
 #include "models/subjects/money/import/incomeclassifier.h"
 #include "models/subjects/money/import/pairfinder.h"
 #include "models/subjects/money/paymentmatcher.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 
 #include <map>
@@ -84,13 +85,8 @@ struct ValueComparison
 /// Returns true if \p entry, which has the date of \p row, may record the same event at another time.
 bool isSameEvent(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
 {
-    // Two records of a night are never equal, but they would be added. A nap is much shorter.
-    if (tracker.subject() == Subject::Sleep) {
-        const TrackerField &field = tracker.fields.first();
-        const auto a = field.toDisplay(row.value(field.key));
-        const auto b = field.toDisplay(entry.value(field.key));
-        return a && b && std::max(*a, *b) * Rational(2) <= std::min(*a, *b) * Rational(3);
-    }
+    if (const auto rule = traitsOf(tracker).importRules.isSameEvent)
+        return rule(tracker, row, entry);
     const auto &first = row.recordedAt.time();
     const auto &second = entry.recordedAt.time();
     return first && second && abs(first->instant - second->instant) <= 1h &&
@@ -216,7 +212,7 @@ Result<void> RowMatcher::match(const Progress &progress)
             if (!known.contains(&destination))
                 TRY(checkOtherTrackers(rows));
             addPlausibilityNotices(rows);
-            addNoticeForSharedDays(rows);
+            addNoticeForTimes(rows);
         }
     }
     if (m_similarCount > 0)
@@ -721,9 +717,10 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
 /// Matches the remaining rows with the \p candidates that isSameEvent() accepts.
 void RowMatcher::matchEvents(const Tracker &tracker, const QList<Candidate> &candidates)
 {
+    const bool hasOwnRule = traitsOf(tracker).importRules.isSameEvent != nullptr;
     QMultiHash<QDate, const Candidate *> byDay;
     for (const Candidate &candidate : candidates) {
-        const bool isComparable = !candidate.id.isDerived() || tracker.subject() == Subject::Sleep;
+        const bool isComparable = !candidate.id.isDerived() || hasOwnRule;
         if (isComparable && !candidate.isRevision && !m_matchedIds.contains(candidate.id))
             byDay.insert(candidate.entry.recordedAt.date(), &candidate);
     }
@@ -986,28 +983,18 @@ void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
     }
 }
 
-/// Names the first day on which two of \p rows are nights, one after a midnight and one before the next.
-void RowMatcher::addNoticeForSharedDays(const QList<qsizetype> &rows)
+/// Adds the notice of the subject about the times of \p rows.
+void RowMatcher::addNoticeForTimes(const QList<qsizetype> &rows)
 {
-    const Tracker &tracker = m_plan.tracker(rowAt(rows.first()).destination().trackerId);
-    if (tracker.subject() != Subject::Sleep)
+    const auto noticeFor =
+        traitsOf(m_plan.tracker(rowAt(rows.first()).destination().trackerId)).importRules.noticeFor;
+    if (!noticeFor)
         return;
-    QHash<QDate, Instant> firstTimes;
-    for (const qsizetype i : rows) {
-        const EntryTime start = rowAt(i).entry->recordedAt();
-        const auto &time = start.time();
-        if (!time)
-            continue;
-        if (!firstTimes.contains(start.date())) {
-            firstTimes.insert(start.date(), time->instant);
-        } else if (abs(time->instant - firstTimes[start.date()]) >= 18h) {
-            m_report.notices +=
-                tr("Two nights begin on %1, so that day shows their sum. If the file has the times "
-                   "of waking, choose that column for the date.")
-                    .arg(QLocale().toString(start.date(), QLocale::ShortFormat));
-            return;
-        }
-    }
+    QList<EntryTime> times;
+    for (const qsizetype i : rows)
+        times += rowAt(i).entry->recordedAt();
+    if (const QString notice = noticeFor(times); !notice.isEmpty())
+        m_report.notices += notice;
 }
 
 void RowMatcher::count()

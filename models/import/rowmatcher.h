@@ -76,7 +76,7 @@ private:
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
     void addPlausibilityNotices(const QList<qsizetype> &rows);
-    void addNoticeForSharedDays(const QList<qsizetype> &rows);
+    void addNoticeForTimes(const QList<qsizetype> &rows);
     ImportAnswer otherTrackerAnswer(const SeriesDestination &destination) const;
     EntryFields labeledDraftAt(qsizetype index) const;
     void count();

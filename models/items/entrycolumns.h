@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/query/entryorder.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerlist.h"
 
@@ -32,7 +33,7 @@ public:
     const TrackerList &trackers() const { return m_trackers; }
     const std::optional<Tracker> &tracker() const { return m_tracker; } ///< empty for all trackers
     const Calendar &calendar() const { return m_calendar; }
-    bool isJournal() const { return m_tracker && m_tracker->isJournal(); }
+    bool isMainlyNote() const { return m_tracker && traitsOf(*m_tracker).isMainlyNote; }
 
     /// Returns false if \p entry belongs to another tracker than tracker().
     bool appliesTo(const EntryFields &entry) const;

@@ -7,6 +7,7 @@
 #include "models/units/rational.h"
 
 #include <QHash>
+#include <QVariant>
 
 #include <array>
 
@@ -179,24 +180,6 @@ struct GoalProgress
     bool operator==(const GoalProgress &) const = default;
 };
 
-/// One day in the calendar of a habit.
-struct HabitDay
-{
-    enum State {
-        Done, ///< the daily target is met, or there is none and the day has a total
-        Begun,
-        Missed,
-        Skipped,
-        Open, ///< today, or a day that is not scheduled, before the first entry or in the future
-    };
-
-    State state = Open;
-    Rational total = {};
-    bool isChecked = false; ///< a click removes an entry instead of adding one
-
-    bool operator==(const HabitDay &) const = default;
-};
-
 /// The note of an entry, for the chart.
 struct EntryNote
 {
@@ -235,14 +218,14 @@ void addOmission(QList<Omission> &omissions, const Omission &added);
 struct TrackerStatistics
 {
     static constexpr int maxBuckets = 10'000;
-    static constexpr int maxHabitDays = 372;
-    static constexpr int maxDoseDays = 93;
+    static constexpr int maxIrregularReadings = 1000;
 
     /// Has the targets and goals that applied at the end of the period.
     TrackerView tracker = {};
     Calendar calendar{};
     QDate today = {};
-    Period period = {}; ///< as requested
+    Period period = {};     ///< as requested
+    DateRange history = {}; ///< from the first entry or the start of the tracker to today
     /// Covers the whole period. Its `range` is always bounded: an unbounded limit of `period` is replaced by
     /// the day of the first or last entry, or by today if there are no entries.
     Bucket overall = {};
@@ -254,7 +237,7 @@ struct TrackerStatistics
     /// Only for a daily total: today's total includes a value from noon or later, such as a nap.
     bool hasValueAfterNoonToday = false;
     QList<Omission> omissions = {};
-    /// Up to 1,000 that affect this period, oldest first. An impossible value is MeterVerdict::Suspect.
+    /// Those that affect this period, oldest first. An impossible value is MeterVerdict::Suspect.
     QList<IrregularReading> irregularReadings = {};
     /// Set by StatisticsLoader, and independent of the period; see ReadingQuery::unlikelyEntries().
     QList<UnlikelyEntry> unlikelyEntries = {};
@@ -263,10 +246,10 @@ struct TrackerStatistics
     std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies
     QStringList usedLabels = {};       ///< those of the newest entries
     QList<EntryNote> notes = {};       ///< oldest first; see "Notes" in statistics.md
-    /// The mean or total of the first of Tracker::shownCalculatedFields(), or its latest value for a weight.
-    /// Empty if the view shows a calculated field.
+    /// The mean or total of the first of Tracker::shownCalculatedFields(), or its latest value. Empty if
+    /// the view shows a calculated field.
     std::optional<Rational> calculated = {};
-    /// The totals of the amounts and meters of a car, if the view shows its fuel economy.
+    /// The totals of the amounts and meters, if the tracker leads with the ratio that the view shows.
     QList<std::pair<TrackerField, Rational>> relatedTotals = {};
 
     // Measurements and daily totals only. The readings of a daily total are the sums of its days.
@@ -279,18 +262,13 @@ struct TrackerStatistics
     int averageStep = 1;
     std::optional<GoalProgress> goal = {}; ///< of the first field, at the end of the period
 
-    /// Of an amount or of glucose. The labels with a budget come first, and then the largest totals.
+    /// See hasLabelFigures(). The labels with a budget come first, and then the largest totals.
     QList<LabelTotal> labels = {};
 
     // Amounts only:
     /// The start of the previous period, with as many days as have begun in this period. Set only while this
     /// period is running.
     std::optional<Bucket> previousToDate = {};
-    QMap<QDate, HabitDay> habitDays = {}; ///< `overall.range` of a habit, unless it exceeds maxHabitDays
-    /// The doses of a medication on the last maxDoseDays of `overall.range` up to today.
-    std::optional<Settlement> doses = {};
-    DateRange doseDays = {};
-    std::optional<EntryTime> lastDose = {}; ///< up to the end of `doseDays`, however long ago
 
     // Amounts and meters that have a targetFieldIndex():
     TargetCounts periodsInTarget = {}; ///< the target periods that lie in `period`, since the first entry
@@ -301,60 +279,18 @@ struct TrackerStatistics
     std::optional<Bucket> latestMonth =
         {}; ///< see MeterSeries::latestMonth(); only for a rolling or unbounded period that contains today
 
+    QVariant details = {}; ///< belongs to the subject of the tracker
+
     const Bucket &dayPart(DayPart part) const { return dayParts[static_cast<size_t>(part)]; }
 
     bool operator==(const TrackerStatistics &) const = default;
 };
-
-/// The current state of a tracker, for the sidebar, the Today page and reminders.
-struct TrackerSummary
-{
-    QDate today = {};
-    std::optional<Reading> latest = {}; ///< up to `today`, or else the first reading after it
-    QDate latestDay = {};               ///< the day of `latest`
-    /// The times of the entries that can settle a reminder, oldest first. Only a tracker with a reminder and
-    /// a medication have them, for the last two months.
-    QList<EntryTime> recentEntries = {};
-    std::optional<EntryTime> lastEntry = {}; ///< the last of `recentEntries`, or else the time of `latest`
-
-    /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
-    QList<double> sparkline = {};
-    std::optional<GoalProgress> goal = {};
-    /// The values that `total` leaves out because of their unit, or the impossible values after `latest`.
-    qint64 omittedCount = 0;
-
-    // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
-    // field.
-    Period period = {}; ///< the running target period; a week or a month without a target is rolling
-    std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
-    std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
-    int targetComparison = 0;            ///< compareWithTarget() for `total`
-    Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget
-    int streak = 0; ///< Streak::current of a habit or a target with a minimum, otherwise 0
-    QMap<QDate, HabitDay> habitDays = {};   ///< the last seven days of a habit
-    std::optional<Settlement> doses = {};   ///< of today, for a medication
-    std::optional<Bucket> latestMonth = {}; ///< see MeterSeries::latestMonth()
-
-    bool operator==(const TrackerSummary &) const = default;
-};
-
-/// Summaries by Tracker::id.
-using TrackerSummaries = QHash<RecordId, TrackerSummary>;
 
 /// Returns true if the view \p tracker has TrackerStatistics::labels.
 bool hasLabelFigures(const TrackerView &tracker);
 
 /// Returns \p steps, an element of Reading::values, in the display unit of \p field.
 Rational fromSteps(const TrackerField &field, qint64 steps);
-/// The money that was spent and received in a range of days. Both are positive, except after refunds.
-struct CashFlow
-{
-    Rational spending;
-    Rational income;
-};
-
-/// Returns no value unless the view \p tracker starts with its Tracker::spendingField() and has income.
-std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket);
 
 /// Returns the index of the first visible field that has a target. Progress and streaks refer to this field.
 std::optional<qsizetype> targetFieldIndex(const Tracker &tracker);
@@ -370,9 +306,5 @@ QList<int> percentagesOf(const QList<Rational> &parts);
 Result<TrackerStatistics> computeStatistics(ReadingSource &source, const TrackerView &tracker,
                                             const Period &period, const Calendar &calendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit = {});
-/// Computes the summary of the view \p tracker. Except for a meter, scans only recent readings and those of
-/// the current streak.
-Result<TrackerSummary> computeSummary(ReadingSource &source, const TrackerView &tracker,
-                                      const Calendar &calendar, Instant now);
 
 } // namespace daybook

@@ -1,13 +1,7 @@
 #include "models/statistics/suspects.h"
 
-#include "models/statistics/fieldscale.h"
-
-#include <QRegularExpression>
-
 #include <algorithm>
 #include <array>
-
-using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -125,24 +119,6 @@ private:
     std::vector<size_t> m_valid;       ///< the indexes of the valid readings since the last restart
 };
 
-/// Returns true if the template or the names say that \p field is the weight of something, rather than a load
-/// or a change of weight.
-bool isNamedWeight(const Tracker &tracker, const TrackerField &field)
-{
-    static const QRegularExpression weight(uR"((weight|gewicht|poids|\bpeso|체중|몸무게)(~\w+)?$)"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    if (field.key.contains(weight) || field.name.contains(weight))
-        return true;
-    return field.key == tracker.fields.first().key &&
-           (tracker.declaredSubject == Subject::Weight || tracker.name.contains(weight));
-}
-
-/// Returns true if the key or the name of \p field, or the name of \p tracker, matches \p pattern.
-bool isNamed(const Tracker &tracker, const TrackerField &field, const QRegularExpression &pattern)
-{
-    return field.key.contains(pattern) || field.name.contains(pattern) || tracker.name.contains(pattern);
-}
-
 /// Returns true if at least half of \p values are typical of a person, or the first one is. The first value
 /// still shows a person after a faulty script has outnumbered the correct values.
 bool describesPerson(const PhysicalLimits &limits, std::span<const RecordedValue> values)
@@ -154,51 +130,6 @@ bool describesPerson(const PhysicalLimits &limits, std::span<const RecordedValue
 }
 
 } // namespace
-
-PhysicalLimits PhysicalLimits::of(const Tracker &tracker, const TrackerField &field)
-{
-    static const QRegularExpression body(u"body|fever|basal|körper|fieber|corpor|fièvre|fiebre|체온"_s,
-                                         QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression heart(uR"(puls|heart|\br?hr\b|herz|pouls|card[ií]a|맥박|심박)"_s,
-                                          QRegularExpression::CaseInsensitiveOption);
-    PhysicalLimits limits;
-    if (!isAveraged(tracker.aggregationOf(field)))
-        return limits;
-    const FieldScale scale(field);
-    const auto steps = [&scale](double number, const QString &unit) {
-        const Decimal decimal = *Decimal::fromThousandths(qRound64(number * 1000));
-        return scale.steps(Quantity{decimal, unit}).value_or(0);
-    };
-    const auto positiveUpTo = [&steps](double maximum, const QString &unit) {
-        return Range{1, steps(maximum, unit)};
-    };
-    // Each maximum lies above the highest value that a person is known to have survived.
-    if (const QString unit = u"kg"_s; field.accepts(unit) && isNamedWeight(tracker, field)) {
-        limits.typicalOfPerson = positiveUpTo(300, unit);
-        limits.possibleForPerson = positiveUpTo(650, unit);
-    }
-    if (const QString unit = u"°C"_s; field.accepts(unit)) {
-        limits.possible.minimum = steps(-273.15, unit);
-        limits.typicalOfPerson = {steps(35, unit), steps(39, unit)};
-        limits.possibleForPerson.maximum = steps(90, unit);
-        if (isNamed(tracker, field, body))
-            limits.possible.maximum = limits.possibleForPerson.maximum;
-    }
-    if (const QString unit = u"mmHg"_s; field.accepts(unit)) {
-        limits.typicalOfPerson = {steps(40, unit), steps(300, unit)};
-        limits.possibleForPerson = positiveUpTo(500, unit);
-        if (field.key == u"systolic" || field.key == u"diastolic")
-            limits.possible = limits.possibleForPerson;
-    }
-    if ((field.accepts(u"bpm"_s) && isNamed(tracker, field, heart)) ||
-        (field.key == u"pulse" && field.displayUnit().isEmpty()))
-        limits.possible = positiveUpTo(600, field.displayUnit());
-    if (field.accepts(u"mg/dL"_s) && field.accepts(u"mmol/L"_s))
-        limits.possible = positiveUpTo(3000, u"mg/dL"_s);
-    if (field.isDuration() && tracker.declaredSubject == Subject::Sleep)
-        limits.possible = {0, steps(48, u"h"_s)};
-    return limits;
-}
 
 QSet<qint64> findImpossibleValues(const PhysicalLimits &limits, std::span<const RecordedValue> values)
 {

@@ -37,8 +37,6 @@ struct PhysicalLimits
     Range typicalOfPerson = {}; ///< values in this range suggest that the field describes a person
     Range possibleForPerson = {};
 
-    /// Returns the limits of \p field, which is a field of \p tracker or of a view of it.
-    static PhysicalLimits of(const Tracker &tracker, const TrackerField &field);
     /// Returns true if \p steps is possible whatever the other values are.
     bool allows(qint64 steps) const { return possible.contains(steps) && possibleForPerson.contains(steps); }
 };

@@ -2,7 +2,9 @@
 
 #include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"
+#include "models/subjects/habit/habitdays.h"
 #include "models/subjects/money/paymentmatcher.h"
+#include "models/subjects/subject.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -77,8 +79,7 @@ bool isOnTrack(const Tracker &tracker, const TrackerSummary &summary, const Remi
     const bool isDaily = tracker.targetPeriod == PeriodUnit::Day;
     if (due.day < summary.period.range.from) {
         // A day of a habit can still be checked, as after midnight, until the user has moved on to today.
-        const bool isOpen =
-            isDaily && summary.habitDays.contains(due.day) && !summary.habitDays.value(due.day).isChecked;
+        const bool isOpen = isDaily && !habitDaysOf(summary).value(due.day, {.isChecked = true}).isChecked;
         return !isOpen || summary.total > Rational();
     }
     const double progress = summary.progress.value_or(0);
@@ -114,7 +115,7 @@ std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSumm
         return {};
 
     const TrackerView view(tracker);
-    const bool hasGoal = view.kind == TrackerKind::Amount && tracker.subject() != Subject::Medication &&
+    const bool hasGoal = view.kind == TrackerKind::Amount && !traitsOf(tracker).hasPortions &&
                          view.visibleFields().at(targetFieldIndex(view).value_or(0)).hasPositiveMinimum();
     if (hasGoal ? isOnTrack(tracker, summary, *due, times, dayStartHour) : due->settledBy.has_value())
         return {};

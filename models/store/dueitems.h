@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/calendar/dueitem.h"
-#include "models/statistics/statistics.h"
+#include "models/statistics/summary.h"
 
 namespace daybook {
 

@@ -5,6 +5,8 @@
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
 #include "models/subjects/car/fillupreadings.h"
+#include "models/subjects/money/cashflow.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
 
 #include <algorithm>
@@ -46,11 +48,28 @@ private:
     ReadingSource *m_source = &m_scanner;
 };
 
+/// Returns the view \p fieldKey of \p tracker, with the options of its subject.
+TrackerView viewOf(const Tracker &tracker, const QString &fieldKey)
+{
+    TrackerView view(tracker, fieldKey);
+    view.countsNotes = traitsOf(view).isMainlyNote;
+    view.hasMeansByLabel = traitsOf(view).hasMeansByLabel;
+    return view;
+}
+
+Result<TrackerSummary> readSummary(ReadingSource &source, const TrackerView &view, const Calendar &calendar,
+                                   Instant now)
+{
+    TRY_ASSIGN(TrackerSummary summary, computeSummary(source, view, calendar, now));
+    TRY(subjectOf(view).addSummary(summary, source, view, calendar.withMonthStart(view.monthStartDay)));
+    return summary;
+}
+
 /// Returns the value of TrackerStatistics::calculated for the statistics of the calculated field.
 std::optional<Rational> calculatedFigure(const Tracker &tracker, const TrackerStatistics &calculated)
 {
     const FieldStatistics &values = calculated.overall.fields.first();
-    if (tracker.subject() == Subject::Weight && !calculated.points.isEmpty())
+    if (traitsOf(tracker).showsLatestResult && !calculated.points.isEmpty())
         return fromSteps(calculated.tracker.fields.last(),
                          calculated.points.last().values.front().value_or(0));
     return isAveraged(calculated.tracker.kind) ? values.mean : values.total;
@@ -186,7 +205,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
-        TrackerView view(tracker, fieldKey);
+        TrackerView view = viewOf(tracker, fieldKey);
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
         const bool needsAllEntries =
             view.kind == TrackerKind::Meter || (isCalculated && Calculator(tracker, fieldKey).usesOdometer());
@@ -207,6 +226,8 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                    computeStatistics(readings.source(), view, request.period,
                                      Calendar(AccountSettings::from(settingRecords)), now,
                                      request.bucketUnit));
+        TRY(subjectOf(computed.tracker).addStatistics(computed, readings.source()));
+        addIncomeOmissions(computed);
         computed.label = label;
         if (isCalculated && !Calculator(tracker, fieldKey).problem().isEmpty())
             computed.omissions.append({Omission::Kind::Formula, fieldKey});
@@ -222,9 +243,9 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                 statistics.omissions += omission;
         }
     }
-    const bool isEconomy =
-        tracker.calculatedField(request.fieldKey) && request.fieldKey == TrackerView::leadingKeyOf(tracker);
-    for (const QString &key : isEconomy ? TrackerView::keysOf(tracker) : QStringList()) {
+    const bool isLeadingRatio =
+        tracker.calculatedField(request.fieldKey) && request.fieldKey == leadingKeyOf(tracker);
+    for (const QString &key : isLeadingRatio ? TrackerView::keysOf(tracker) : QStringList()) {
         if (tracker.calculatedField(key))
             continue;
         TRY_ASSIGN(const TrackerStatistics other, compute(key));
@@ -278,9 +299,9 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        const TrackerView view(tracker, TrackerView::leadingKeyOf(tracker));
+        const TrackerView view = viewOf(tracker, leadingKeyOf(tracker));
         ViewReadings readings(m_reader, view, m_progress);
-        auto summary = computeSummary(readings.source(), view, calendar, now);
+        auto summary = readSummary(readings.source(), view, calendar, now);
         if (!summary && summary.error().kind == ErrorKind::InvalidValue)
             continue; // The tracker's own page explains that error.
         if (!summary)

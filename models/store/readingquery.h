@@ -2,7 +2,7 @@
 
 #include "models/calendar/dueitem.h"
 #include "models/statistics/fieldcomparison.h"
-#include "models/statistics/statistics.h"
+#include "models/statistics/summary.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Progress>

@@ -1,5 +1,6 @@
 #include "models/store/readingscanner.h"
 
+#include "models/checks/plausibility.h"
 #include "models/query/entryfilter.h"
 #include "models/statistics/statistics.h"
 #include "sync/internal/textsearch.h"
@@ -44,7 +45,7 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tr
       m_label(label ? std::optional(foldCase(*label)) : std::nullopt)
 {
     for (const FieldScale &scale : m_scales)
-        m_limits.push_back(PhysicalLimits::of(tracker, scale.field()));
+        m_limits.push_back(physicalLimitsOf(tracker, scale.field()));
 }
 
 Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit)

@@ -80,8 +80,8 @@ void setConstant(CalculatedField &field, const Rational &number, QDate from)
 
 bool isOdometer(const Tracker &tracker, const TrackerField &field)
 {
-    return field.key == carfield::odometer && tracker.aggregationOf(field) == TrackerKind::Meter &&
-           tracker.field(carfield::fuel);
+    return field.key == Calculator::odometerKey && tracker.aggregationOf(field) == TrackerKind::Meter &&
+           tracker.field(Calculator::fuelKey);
 }
 
 /// Returns true if the stored \p formula has no operator other than `+`, and no function.
@@ -395,11 +395,10 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
 }
 
 Result<void> Calculator::setFormula(Tracker &tracker, const QString &fieldKey, const QString &text,
-                                    const QLocale &locale, QDate from)
+                                    const QLocale &locale, QDate from, const QString &heightKey)
 {
     CalculatedField &field = *std::ranges::find(tracker.calculatedFields, fieldKey, &CalculatedField::key);
-    if (const auto fromMeters = conversionBetween(u"m"_s, field.unit);
-        fromMeters && fieldKey == heightKey && tracker.subject() == Subject::Weight) {
+    if (const auto fromMeters = conversionBetween(u"m"_s, field.unit); fromMeters && fieldKey == heightKey) {
         if (from.isNull() && !field.constants.isEmpty() &&
             text.simplified() == formulaText(tracker, field, locale))
             return {};

@@ -16,8 +16,9 @@ class Calculator
     Q_DECLARE_TR_FUNCTIONS(Calculator)
 
 public:
-    /// The key of the constant for the height of a Subject::Weight. setFormula() reads it with parseHeight().
-    static constexpr QLatin1StringView heightKey{"height"};
+    /// The key of the only meter that a formula can use, and the key of the field that must accompany it.
+    static constexpr QLatin1StringView odometerKey{"odometer"};
+    static constexpr QLatin1StringView fuelKey{"fuel"};
     static constexpr int maxFormulaLength = 200; ///< of the typed text
 
     /// Prepares the calculated field \p fieldKey, which \p tracker must have.
@@ -27,9 +28,8 @@ public:
     QString problem() const;
     /// Returns the stored fields on which the result depends, in the order of Tracker::fields.
     QList<TrackerField> inputs() const;
-    /// Returns true if the formula uses the odometer of a car. It then applies to the sums from one full tank
-    /// to
-    /// the next, and not to one entry; see FillUpReadings.
+    /// Returns true if the formula uses the meter odometerKey. It then applies to the sums between two
+    /// readings of that meter, and not to one entry.
     bool usesOdometer() const;
     /// Returns true if the result changes with one amount, but not if all amounts grow by the same factor. A
     /// period then has the result for their sums.
@@ -54,12 +54,13 @@ public:
     /// followed by another one, as in `Distance[km]`. A BMI keeps the units of its current formula.
     ///
     /// A text without a field is a constant in CalculatedField::unit. It applies from \p from, or corrects
-    /// the latest value if that is null. The first value of a constant applies to all days.
+    /// the latest value if that is null. The first value of a constant applies to all days. The constant
+    /// \p heightKey is read with parseHeight().
     ///
     /// Fails with InvalidValue and a translated sentence if \p text has an unknown word or is an invalid
     /// constant. For other errors, see problem().
     static Result<void> setFormula(Tracker &tracker, const QString &fieldKey, const QString &text,
-                                   const QLocale &locale, QDate from = {});
+                                   const QLocale &locale, QDate from = {}, const QString &heightKey = {});
     /// Returns the formula or the latest constant of \p field in the form that setFormula() accepts.
     static QString formulaText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale);
     /// Works like formulaText(), but also omits the units that a BMI keeps.

@@ -18,63 +18,7 @@ const QStringList &trackerStateNames()
     return names;
 }
 
-const QStringList &subjectNames()
-{
-    static const QStringList names{u"other"_s,   u"blood-pressure"_s, u"weight"_s,      u"glucose"_s,
-                                   u"sleep"_s,   u"medication"_s,     u"habit"_s,       u"mood"_s,
-                                   u"journal"_s, u"money"_s,          u"electricity"_s, u"gas"_s,
-                                   u"water"_s,   u"meter"_s,          u"car"_s};
-    return names;
-}
-
-bool forbidsAnyAmount(const TrackerField &field) { return field.upperLimit() == Rational(); }
-
-Subject measurementSubject(const QList<TrackerField> &fields)
-{
-    const TrackerField &first = fields.first();
-    if (first.type == FieldType::Rating)
-        return Subject::Mood;
-    if (first.unit == u"mmHg" && fields.size() > 1 && fields[1].unit == first.unit)
-        return Subject::BloodPressure;
-    if (dimensionOf(first.unit) == Dimension::Mass)
-        return Subject::Weight;
-    // Other substances have the same units, but cannot be converted.
-    return first.accepts(u"mg/dL"_s) && first.accepts(u"mmol/L"_s) ? Subject::Glucose : Subject::Other;
-}
-
-Subject amountSubject(const Tracker &tracker, const TrackerField &first)
-{
-    if (tracker.declaredSubject == Subject::Medication)
-        return Subject::Medication;
-    const bool hasDefault = tracker.defaultValue && first.key == tracker.fields.first().key;
-    if (first.type == FieldType::CheckMark ||
-        (hasDefault && (first.hasPositiveMinimum() || forbidsAnyAmount(first))))
-        return Subject::Habit;
-    const TrackerField *spending = tracker.spendingField();
-    return spending && spending->key == first.key ? Subject::Money : Subject::Other;
-}
-
-Subject meterSubject(const Tracker &tracker, const TrackerField &first)
-{
-    const TrackerField *fuel = tracker.field(carfield::fuel);
-    if (first.key == carfield::odometer && fuel && !fuel->isHidden)
-        return Subject::Car;
-    if (tracker.declaredSubject == Subject::Gas || tracker.declaredSubject == Subject::Water)
-        return tracker.declaredSubject;
-    return dimensionOf(first.unit) == Dimension::Energy ? Subject::Electricity : Subject::Meter;
-}
-
 } // namespace
-
-QString subjectName(Subject subject) { return subjectNames().at(static_cast<int>(subject)); }
-
-std::optional<Subject> subjectFromName(const QString &name)
-{
-    const qsizetype index = subjectNames().indexOf(name);
-    if (index < 0)
-        return {};
-    return static_cast<Subject>(index);
-}
 
 QString trackerStateName(TrackerState state) { return trackerStateNames().at(static_cast<int>(state)); }
 
@@ -234,25 +178,6 @@ const TrackerField *Tracker::spendingField() const
 }
 
 bool Tracker::hasIncome() const { return std::ranges::any_of(visibleFields(), &TrackerField::isIncome); }
-
-Subject Tracker::subject() const
-{
-    const QList<TrackerField> visible = visibleFields();
-    if (isJournal())
-        return Subject::Journal;
-    if (visible.isEmpty())
-        return Subject::Other;
-    switch (aggregationOf(visible.first())) {
-    case TrackerKind::Measurement: return measurementSubject(visible);
-    case TrackerKind::Amount: return amountSubject(*this, visible.first());
-    case TrackerKind::Meter: return meterSubject(*this, visible.first());
-    case TrackerKind::DailyTotal: break;
-    }
-    return visible.first().isDuration() && declaredSubject == Subject::Sleep ? Subject::Sleep
-                                                                             : Subject::Other;
-}
-
-bool Tracker::isHabitToAvoid() const { return isHabit() && forbidsAnyAmount(visibleFields().constFirst()); }
 
 bool Tracker::isExcused(QDate day) const
 {

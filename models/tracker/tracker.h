@@ -58,38 +58,6 @@ enum class TrackerState { Active, Archived, Deleted, Merged };
 QString trackerStateName(TrackerState state);
 std::optional<TrackerState> trackerStateFromName(const QString &name);
 
-/// The job of a tracker, which selects its icon, its questions, its form and its figures.
-enum class Subject {
-    Other,
-    BloodPressure,
-    Weight,
-    Glucose,
-    Sleep,
-    Medication,
-    Habit,
-    Mood, ///< also any other rating
-    Journal,
-    Money,
-    Electricity,
-    Gas,
-    Water,
-    Meter, ///< any other meter
-    Car,
-};
-
-/// Returns a name such as `blood-pressure`, as used in records and for icons.
-QString subjectName(Subject subject);
-std::optional<Subject> subjectFromName(const QString &name);
-
-/// The keys of the fields of a Subject::Car. See "Fuel economy" in statistics.md.
-namespace carfield {
-inline constexpr QLatin1StringView odometer("odometer");
-inline constexpr QLatin1StringView fuel("fuel");
-inline constexpr QLatin1StringView partial("partial"); ///< a check mark: the tank is not full
-inline constexpr QLatin1StringView missed("missed");   ///< a check mark: the previous fill-up has no entry
-inline constexpr QLatin1StringView economy("economy"); ///< a calculated field
-} // namespace carfield
-
 /// Describes the entries that name its id, and has their settings and rules.
 ///
 /// A tracker is a value. To edit it, change a copy and pass the copy to EntryStore::saveTracker().
@@ -110,12 +78,12 @@ struct Tracker
     QList<CalculatedField> calculatedFields = {};
     QSet<QDate> skippedDays = {}; ///< see isExcused()
     QList<Recurrence> recurrences = {};
-    QString group = {};                       ///< the heading under which the tracker is listed; can be empty
-    QString position = {};                    ///< see TrackerList::ordered()
-    QString person = {};                      ///< the name on reports
-    Subject declaredSubject = Subject::Other; ///< of the template; see subject()
-    bool isSetupPending = false; ///< the user has neither answered nor skipped the questions of the template
-    QDate startDay = {};         ///< the first day of a habit to avoid, which needs no entry
+    QString group = {};           ///< the heading under which the tracker is listed; can be empty
+    QString position = {};        ///< see TrackerList::ordered()
+    QString person = {};          ///< the name on reports
+    QString declaredSubject = {}; ///< the name of the subject of the template; can be empty
+    bool isSetupPending = false;  ///< the user has neither answered nor skipped the questions of the template
+    QDate startDay = {};          ///< the first day of the history, if it needs no entry
     TrackerState state = TrackerState::Active; ///< see setState()
     QDate inactiveSince = {}; ///< the day on which the tracker stopped being active, if it is known
     RecordId mergedInto = {}; ///< null unless the state is Merged; see TrackerMapping::recorded()
@@ -156,15 +124,6 @@ struct Tracker
     /// Returns the first visible field that adds up money and is no income, or null.
     const TrackerField *spendingField() const;
     bool hasIncome() const; ///< true if a visible field is income
-
-    /// Returns the subject that the visible fields suggest. `declaredSubject` decides between subjects that
-    /// have the same kind of fields, such as gas and water.
-    Subject subject() const;
-    bool isJournal() const { return declaredSubject == Subject::Journal; } ///< an entry is mainly its note
-    /// Returns true if the first visible field is a check mark, or an amount that has a default value, and a
-    /// goal or a limit of 0.
-    bool isHabit() const { return subject() == Subject::Habit; }
-    bool isHabitToAvoid() const; ///< true for a habit whose limit is 0
 
     /// Returns true if missing the target on \p day has no effect, because the day is skipped or not
     /// scheduled.

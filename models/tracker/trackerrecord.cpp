@@ -213,8 +213,7 @@ Fields encodeProperties(const Tracker &tracker)
             {u"groupName"_s, tracker.group},
             {u"position"_s, tracker.position},
             {u"person"_s, tracker.person},
-            {u"subject"_s,
-             tracker.declaredSubject == Subject::Other ? QString() : subjectName(tracker.declaredSubject)},
+            {u"subject"_s, tracker.declaredSubject},
             {u"setupPending"_s, trueOrAbsent(tracker.isSetupPending)},
             {u"startDay"_s, tracker.startDay.toString(Qt::ISODate)},
             {u"state"_s, trackerStateName(tracker.state)},
@@ -283,7 +282,7 @@ Tracker decodeTracker(const Record &record)
         .group = stored.get<QString>(u"groupName"_s),
         .position = stored.get<QString>(u"position"_s),
         .person = stored.get<QString>(u"person"_s),
-        .declaredSubject = subjectFromName(stored.get<QString>(u"subject"_s)).value_or(Subject::Other),
+        .declaredSubject = stored.get<QString>(u"subject"_s),
         .isSetupPending = stored.get<bool>(u"setupPending"_s),
         .startDay = QDate::fromString(stored.get<QString>(u"startDay"_s), Qt::ISODate),
         .stored = {.record = record}};
@@ -375,8 +374,6 @@ Tracker withStartTimes(Tracker edited, QDate today, Instant now)
         const std::optional<Reminder> stored = storedDefinition(edited).reminder;
         reminder->from = stored && stored->hasTimesOf(*reminder) ? stored->from : today;
     }
-    if (edited.isHabitToAvoid() && edited.startDay.isNull() && !edited.stored.latestEntryAt)
-        edited.startDay = today;
     for (TrackerField &field : edited.fields) {
         if (field.goals.isEmpty() || !edited.stored.latestEntryAt)
             continue;

@@ -41,8 +41,8 @@ Fields uncopiedProperties(const Tracker &tracker);
 QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const Calendar &calendar,
                          QDate today);
 
-/// Returns \p edited with the start of each new or changed reminder, goal and habit to avoid, so that they do
-/// not apply to the past.
+/// Returns \p edited with the start of each new or changed reminder and goal, so that they do not apply to
+/// the past.
 Tracker withStartTimes(Tracker edited, QDate today, Instant now);
 
 } // namespace daybook

@@ -28,17 +28,6 @@ QStringList TrackerView::keysOf(const Tracker &tracker)
     return keys;
 }
 
-QString TrackerView::leadingKeyOf(const Tracker &tracker)
-{
-    const QString firstKey = tracker.visibleFields().constFirst().key;
-    const QList<CalculatedField> calculated = tracker.shownCalculatedFields();
-    // The car of version 2.0 starts with the fuel, and has a field for the distance.
-    const bool isVehicle = tracker.subject() == Subject::Car || firstKey == carfield::fuel;
-    if (isVehicle && !calculated.isEmpty() && Calculator(tracker, calculated.first().key).isRatio())
-        return calculated.first().key;
-    return firstKey;
-}
-
 TrackerView TrackerView::inputView() const
 {
     TrackerView view = *this;

@@ -24,13 +24,12 @@ public:
     /// aggregation, followed by Tracker::shownCalculatedFields().
     static QStringList keysOf(const Tracker &tracker);
 
-    /// Returns the key of the view with which a page opens: the fuel economy of a car, or else the first
-    /// visible field.
-    static QString leadingKeyOf(const Tracker &tracker);
-
     /// Returns this view of a calculated field with the inputs of the formula as its visible fields. With an
-    /// odometer, all fields of the car are visible.
+    /// odometer, all stored fields are visible.
     TrackerView inputView() const;
+
+    bool countsNotes = false;     ///< an entry without a value can be the latest one, and settles a reminder
+    bool hasMeansByLabel = false; ///< a measurement has TrackerStatistics::labels
 
 private:
     void focusOnStoredField(const Tracker &tracker, const QString &fieldKey);

@@ -1,8 +1,5 @@
 #include "models/tracker/valuetext.h"
 
-#include "models/checks/checkedentry.h"
-#include "models/subjects/money/payment.h"
-
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -506,29 +503,17 @@ QStringList possibleMeanings(const QString &text, const QList<TrackerField> &fie
     return {grouped, separate};
 }
 
-Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
-                         const QLocale &locale)
+Result<Quantity> checkValue(const TrackerField &field, const Quantity &value)
 {
-    const QList<TrackerField> fields = tracker.visibleFields();
-    const QStringList meanings = possibleMeanings(text, fields, locale);
-    if (meanings.size() > 1)
-        return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
-    const QStringList texts = splitValues(meanings.first(), fields);
-    if (texts.size() > fields.size())
-        return Error{
-            ErrorKind::InvalidValue,
-            u"%1 values were given, but the tracker has only %2"_s.arg(texts.size()).arg(fields.size())};
-    EntryFields parsed = entry;
-    for (qsizetype i = 0; i < fields.size(); ++i) {
-        std::optional<Quantity> value;
-        if (!texts.value(i).isEmpty() || (i == 0 && texts.join(QString()).isEmpty())) {
-            TRY_ASSIGN(const Quantity typed, parseValue(fields.at(i), texts.at(i), locale));
-            value = withTypedSign(tracker, fields.at(i).key, typed);
-        }
-        parsed.setValue(fields.at(i).key, value);
-    }
-    entry = parsed;
-    return {};
+    const auto isWholeNumberIn = [thousandths = value.number.thousandths()](qint64 minimum, qint64 maximum) {
+        return thousandths % 1000 == 0 && thousandths / 1000 >= minimum && thousandths / 1000 <= maximum;
+    };
+    if (field.type == FieldType::Rating && !isWholeNumberIn(1, field.ratingWords.size()))
+        return Error{ErrorKind::InvalidValue,
+                     u"a rating must be a whole number from 1 to %1"_s.arg(field.ratingWords.size())};
+    if (field.type == FieldType::CheckMark && !isWholeNumberIn(0, 1))
+        return Error{ErrorKind::InvalidValue, u"a check mark must be x, 1 or 0"_s};
+    return field.normalized(value);
 }
 
 } // namespace daybook

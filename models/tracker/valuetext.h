@@ -76,10 +76,8 @@ bool mayGroupDigits(const QString &text, const QLocale &locale);
 /// omitted if it has too many values. A text without such a space is its only meaning.
 QStringList possibleMeanings(const QString &text, const QList<TrackerField> &fields, const QLocale &locale);
 
-/// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
-/// invalid or ambiguous, if there is no value, or if there are more values than fields. Applies
-/// withTypedSign().
-Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
-                         const QLocale &locale = {});
+/// Returns \p value TrackerField::normalized(). Fails with InvalidValue if \p field cannot convert its unit,
+/// or if it is not a point of a rating or a check mark.
+Result<Quantity> checkValue(const TrackerField &field, const Quantity &value);
 
 } // namespace daybook

@@ -1,7 +1,6 @@
 #include "app/profile/journaldrafts.h"
 
 #include "app/profile/accountregistry.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "sync/databaseinternals.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testtrackers.h"
@@ -96,7 +95,7 @@ private:
 
     void openJournal()
     {
-        WAIT_VERIFY(m_fixture->window().state().trackers().forId(m_journal.id).isJournal());
+        WAIT_VERIFY(traitsOf(m_fixture->window().state().trackers().forId(m_journal.id)).isMainlyNote);
         m_fixture->window().pages().activatePage(Destination::forTracker(m_journal.id));
     }
 

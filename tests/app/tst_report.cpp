@@ -1,5 +1,5 @@
 #include "app/jobs/reportloader.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/omissiontext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"

@@ -3,7 +3,6 @@
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
 #include "models/store/dueitems.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/fieldsjson.h"

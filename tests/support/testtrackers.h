@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/checks/checkedentry.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackerrecord.h"
 

@@ -1,4 +1,3 @@
-#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/widgets/faultsview.h"
 #include "tests/support/testing.h"

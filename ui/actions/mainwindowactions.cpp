@@ -1,6 +1,7 @@
 #include "ui/actions/mainwindowactions.h"
 
 #include "models/subjects/money/payment.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/tracker.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
@@ -368,9 +369,10 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     };
     enterDays->setEnabled(tracker.has_value());
     markAsMenu->menuAction()->setVisible(tracker && tracker->spendingField());
-    recurringEntries->setVisible(tracker && ((hasKind(TrackerKind::Amount) && !tracker->isHabit()) ||
-                                             !tracker->recurrences.isEmpty()));
-    labelBudgets->setVisible(tracker && tracker->subject() == Subject::Money);
+    recurringEntries->setVisible(tracker &&
+                                 ((hasKind(TrackerKind::Amount) && !traitsOf(*tracker).hasCheckedDays) ||
+                                  !tracker->recurrences.isEmpty()));
+    labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
     prices->setVisible(hasKind(TrackerKind::Meter));
 }
 

@@ -1,7 +1,7 @@
 #include "ui/chart/chartaxis.h"
 
 #include "models/calendar/datepattern.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
 
 #include <algorithm>
 #include <array>

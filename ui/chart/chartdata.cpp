@@ -1,7 +1,8 @@
 #include "ui/chart/chartdata.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
+#include "models/figures/periodtext.h"
 #include "models/tracker/valuetext.h"
 #include "ui/widgets/painting.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/subjects/habit/habitdays.h"
 #include "models/subjects/money/cumulativespending.h"
 
 #include <QCoreApplication>
@@ -49,7 +49,7 @@ public:
     bool hasTarget(qsizetype field) const;
 
     /// Returns true if the chart is the calendar of a habit; see CalendarRenderer.
-    bool isCalendar() const { return !m_statistics.habitDays.isEmpty(); }
+    bool isCalendar() const { return !habitDaysOf(m_statistics).isEmpty(); }
     /// Returns the goal of \p field in its display unit, if it is a measurement with a goal.
     std::optional<double> goal(qsizetype field) const;
     /// Returns the date and the text of \p note.

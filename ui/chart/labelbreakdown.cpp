@@ -1,6 +1,7 @@
 #include "ui/chart/labelbreakdown.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
+#include "models/figures/targettext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"

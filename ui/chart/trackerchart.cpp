@@ -1,5 +1,7 @@
 #include "ui/chart/trackerchart.h"
 
+#include "models/subjects/medication/medication.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "ui/chart/chartview.h"
@@ -154,7 +156,7 @@ void TrackerChart::updateLegend()
 {
     const ChartData &chart = m_view->chartData();
     const qsizetype fieldCount = chart.isCalendar() ? 1 : chart.statistics().tracker.visibleFields().size();
-    const bool showsDoses = chart.statistics().doses.has_value();
+    const bool showsDoses = dosesOf(chart.statistics()).has_value();
     m_view->setHidden(chart.isCalendar() || showsDoses);
     m_doses->setVisible(showsDoses);
     m_caption->setHidden(showsDoses);
@@ -192,15 +194,10 @@ void TrackerChart::updateLegend()
     }
     m_fieldLabel->setText(hasOneField ? chart.legendText(0) : QString());
     m_fieldLabel->setVisible(buttonCount == 0 && !showsDoses);
-    if (chart.isCalendar() && chart.statistics().tracker.isHabitToAvoid())
-        m_caption->setText(tr("Click a day on which you did not avoid it"));
-    else if (chart.isCalendar())
-        m_caption->setText(tr("Click a day to check it, or right-click to skip it"));
-    else
-        m_caption->setText(chart.caption());
+    m_caption->setText(chart.isCalendar() ? m_calendar->caption() : chart.caption());
     m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
     m_labelPanel->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
-    m_budgetsButton->setVisible(chart.statistics().tracker.subject() == Subject::Money);
+    m_budgetsButton->setVisible(traitsOf(chart.statistics().tracker).hasPayments);
 }
 
 void TrackerChart::changeEvent(QEvent *event)

@@ -1,6 +1,7 @@
 #include "ui/editor/entryeditdialog.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entryinputs.h"
@@ -55,7 +56,7 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
     assignMissingMnemonics(*this);
     resize(fontMetrics().averageCharWidth() * 90, fontMetrics().height() * 17);
     m_inputs->focusFirstValue();
-    if (trackers.forId(entry.fields.trackerId).isJournal()) {
+    if (traitsOf(trackers.forId(entry.fields.trackerId)).isMainlyNote) {
         resize(width(), fontMetrics().height() * 26);
         m_note->moveCursor(QTextCursor::End);
         m_note->setFocus();

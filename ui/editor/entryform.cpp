@@ -1,6 +1,7 @@
 #include "ui/editor/entryform.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/subjects/journal/journaledit.h"
@@ -67,7 +68,7 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
         m_defaultLabel.clear();
         showDraft(id ? m_drafts.take(*id) : Draft());
     }
-    setJournal(tracker && tracker->isJournal() ? id : std::nullopt);
+    setJournal(tracker && traitsOf(*tracker).isMainlyNote ? id : std::nullopt);
 }
 
 /// Shows the text area for the journal \p trackerId, or the note if \p trackerId is empty.

@@ -2,7 +2,7 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/subjects/money/payment.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -44,20 +44,6 @@ void addHorizontalStretch(QWidget &widget, int stretch)
     QSizePolicy policy = widget.sizePolicy();
     policy.setHorizontalStretch(policy.horizontalStretch() + stretch);
     widget.setSizePolicy(policy);
-}
-
-/// Explains the check marks of a car. Returns an empty string for other fields.
-QString valueToolTip(const Tracker &tracker, const TrackerField &field)
-{
-    if (tracker.subject() != Subject::Car)
-        return {};
-    if (field.key == carfield::partial)
-        return EntryInputs::tr("You did not fill the tank completely. This fuel counts toward the economy at "
-                               "the next full tank.");
-    if (field.key == carfield::missed)
-        return EntryInputs::tr("The previous fill-up has no entry, so no economy is calculated for the "
-                               "distance up to this one.");
-    return {};
 }
 
 } // namespace
@@ -415,8 +401,8 @@ void EntryInputs::updateInputs()
     createValueInputs(m_valueInputs, m_amountSwitch, u"Value"_s);
     if (hasMeter)
         createValueInputs(m_oldMeterInputs, m_replacedCheckBox, u"ReplacedValue"_s);
-    // An odometer is replaced so rarely that only the question about a lower reading offers it.
-    const bool offersReplacement = m_tracker.subject() != Subject::Car || m_replacedCheckBox->isChecked();
+    const EntryStyle style = entryStyleOf(m_tracker);
+    const bool offersReplacement = style.offersMeterReplacement || m_replacedCheckBox->isChecked();
     m_replacedCheckBox->parentWidget()->setVisible(hasMeter && offersReplacement);
 
     const std::optional<QString> incomeKey = pairedIncomeKey(shownTracker());
@@ -428,7 +414,7 @@ void EntryInputs::updateInputs()
         if (incomeKey && bound.input == m_valueInputs.constFirst())
             field.spendingSign = 1; // See withTypedSign().
         bound.input->setField(field);
-        bound.input->setToolTip(valueToolTip(m_tracker, field));
+        bound.input->setToolTip(style.qualifiers.value(field.key));
         bound.input->lineEdit().setPlaceholderText(placeholderText(bound));
     }
     updateVisibleValues();
@@ -481,12 +467,12 @@ ValueInput *EntryInputs::firstShownInput() const
 
 void EntryInputs::updateLabelButtons()
 {
-    const QStringList labels = suggestedLabels(m_tracker);
-    m_labelButtons->setChoices(labels);
-    m_labelButtons->parentWidget()->setHidden(labels.isEmpty());
+    const EntryStyle style = entryStyleOf(m_tracker);
+    m_labelButtons->setChoices(style.labelTexts());
+    m_labelButtons->parentWidget()->setHidden(style.labels.isEmpty());
     int current = -1;
-    for (int index = 0; index < labels.size(); ++index) {
-        if (matchesSuggestedLabel(m_label->text().trimmed(), labels[index]))
+    for (int index = 0; index < style.labels.size(); ++index) {
+        if (style.labels[index].matches(m_label->text().trimmed()))
             current = index;
     }
     m_labelButtons->setCurrentIndex(current);
@@ -495,11 +481,11 @@ void EntryInputs::updateLabelButtons()
 /// Sets the label to that of the button at \p index, or clears it if it is that label already.
 void EntryInputs::toggleLabel(int index)
 {
-    const QString chosen = suggestedLabels(m_tracker).value(index);
-    if (matchesSuggestedLabel(m_label->text().trimmed(), chosen))
+    const SuggestedLabel chosen = entryStyleOf(m_tracker).labels.value(index);
+    if (chosen.matches(m_label->text().trimmed()))
         m_label->setText({});
     else
-        m_label->setText(labelToStore(chosen, m_lookup ? m_lookup->labels(m_tracker.id) : QStringList()));
+        m_label->setText(chosen.toStore(m_lookup ? m_lookup->labels(m_tracker.id) : QStringList()));
     m_message->clear();
     if (firstShownInput()->text().isEmpty())
         focusFirstValue();
@@ -685,7 +671,7 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
         adjacent = m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId);
     const auto original = m_entry ? std::optional(m_entry->fields) : std::nullopt;
     const auto checked = checkEntry(std::get<EntryFields>(result), tracker, adjacent, original);
-    if (!checked && tracker.isJournal() && checked.error().kind == ErrorKind::InvalidArgument)
+    if (!checked && traitsOf(tracker).isMainlyNote && checked.error().kind == ErrorKind::InvalidArgument)
         return showError(u"note"_s, tr("The entry is empty. Write something first."));
     if (!checked)
         return showError(u"values"_s, entryErrorText(checked.error()));
@@ -746,14 +732,10 @@ bool EntryInputs::applyDefaultValue(EntryFields &entry, const QString &note)
 
 void EntryInputs::askAboutDefaultValue(const BoundInput &first)
 {
-    const bool isDose = m_tracker.subject() == Subject::Medication;
-    const QString question = isDose ? tr("Did you take the dose of %1, or is this only a note?")
-                                    : tr("Do you want to save the default value, %1, with this note?");
-    const QString acceptText = isDose ? tr("Save With Dose") : tr("Save With Value");
-    const QString declineText = isDose ? tr("Save Note Only") : tr("Save Without Value");
+    const EntryStyle style = entryStyleOf(m_tracker);
     QWidget *note = m_inputs.value(u"note"_s, this);
-    m_handleChoice = [this, input = first.input, defaultText = placeholderText(first), acceptText,
-                      note](const QString &choice) {
+    m_handleChoice = [this, input = first.input, defaultText = placeholderText(first),
+                      acceptText = style.withDefaultText, note](const QString &choice) {
         if (choice == acceptText)
             input->setText(defaultText);
         else
@@ -762,8 +744,8 @@ void EntryInputs::askAboutDefaultValue(const BoundInput &first)
         Q_EMIT submitRequested();
     };
     const Quantity value = withTypedSign(m_tracker, first.field.key, *defaultValue(first));
-    m_message->showQuestion(question.arg(formatQuantity(first.field, value, locale())),
-                            {acceptText, declineText}, note);
+    m_message->showQuestion(style.noteQuestion.arg(formatQuantity(first.field, value, locale())),
+                            {style.withDefaultText, style.withoutDefaultText}, note);
     note->setFocus();
 }
 

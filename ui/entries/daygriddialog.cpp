@@ -176,7 +176,10 @@ void DayGridDialog::showDays()
 }
 
 /// Returns the column of the note for a journal, and otherwise that of the first value.
-int DayGridDialog::firstInputColumn() const { return m_tracker.isJournal() ? int(m_fields.size()) : 0; }
+int DayGridDialog::firstInputColumn() const
+{
+    return traitsOf(m_tracker).isMainlyNote ? int(m_fields.size()) : 0;
+}
 
 /// Fills the last column from \p row on. Returns to the event loop after each day.
 void DayGridDialog::showRecorded(int row)

@@ -582,7 +582,7 @@ QString EntryBrowser::placeholderText() const
     const bool hasAccount = !status.account.isLocalOnly();
     QString text = m_scope.trackerId ? tr("No entries yet.\nType a value above and press Enter.")
                                      : tr("No entries yet.\nOpen a tracker to add an entry.");
-    if (m_model && m_model->columns().isJournal())
+    if (m_model && m_model->columns().isMainlyNote())
         text = tr("No entries yet.\nWrite above and press Ctrl+Enter.");
     if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)

@@ -538,7 +538,7 @@ bool EntryTableView::isFeed() const
 
 void EntryTableView::updateFeedMode()
 {
-    const bool isJournal = entryModel() && entryModel()->columns().isJournal();
+    const bool isJournal = entryModel() && entryModel()->columns().isMainlyNote();
     if (isJournal == isFeed())
         return;
     setItemDelegateForColumn(EntryTableModel::Note, isJournal ? m_journalDelegate : nullptr);

@@ -1,6 +1,6 @@
 #include "ui/entries/selectionsummary.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/widgetutils.h"

@@ -1,5 +1,6 @@
 #include "ui/importexport/fieldmappingview.h"
 
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/presentation/entrytext.h"
@@ -92,7 +93,7 @@ void FieldMappingView::setReport(const ImportReport &report)
             addRoleRow(table, *columnRoleFromName(u"label"_s));
             addRoleRow(table, ColumnRole::Note);
             if (std::ranges::any_of(report.series, [](const ImportSeries &series) {
-                    return series.tracker.subject() == Subject::Money;
+                    return traitsOf(series.tracker).hasPayments;
                 }))
                 addRoleRow(table, ColumnRole::Payee);
         }
@@ -135,7 +136,7 @@ void FieldMappingView::addTrackerRow(const ImportSeries &series)
 void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField &field)
 {
     QTreeWidgetItem *item = addRow(field.name, field.columns);
-    if (field.isNew && series.tracker.declaredSubject == Subject::Other) {
+    if (field.isNew && declaredTraitsOf(series.tracker).isGeneric) {
         auto *name = new QLineEdit(field.name);
         name->setMaxLength(maximumTrackerNameCodePoints);
         name->setCursorPosition(0);

@@ -1,6 +1,5 @@
 #include "ui/importexport/importdialog.h"
 
-#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
@@ -118,8 +117,7 @@ void ImportDialog::setupDestinations()
         m_destinations->insertSeparator(m_destinations->count());
     for (const QList<TrackerTemplate> templates = trackerTemplates();
          const TrackerTemplate &offered : templates) {
-        if (offered.tracker.declaredSubject != Subject::Other &&
-            !m_trackers.findByTitle(offered.tracker.name))
+        if (!declaredTraitsOf(offered.tracker).isGeneric && !m_trackers.findByTitle(offered.tracker.name))
             m_destinations->addItem(tr("New from template: %1").arg(offered.tracker.name), offered.id);
     }
     m_destinations->setCurrentIndex(-1);

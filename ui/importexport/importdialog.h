@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/import/types/importtypes.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QDateTime>

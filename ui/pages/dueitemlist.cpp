@@ -1,8 +1,8 @@
 #include "ui/pages/dueitemlist.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/figures/periodtext.h"
 #include "models/items/entrycolumns.h"
-#include "models/statistics/figuretext.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
@@ -52,9 +52,7 @@ QString DueItemList::reminderText(const DueReminder &reminder, const Tracker &tr
         due = tr("Due since %1, %2").arg(entryAgeText(reminder.time.day, today, locale), time);
     if (!reminder.lastEntry)
         return tr("%1 · no entry yet").arg(due);
-    const QString text =
-        tracker.subject() == Subject::Medication ? tr("%1 · last dose %2") : tr("%1 · last entry %2");
-    return text.arg(due, entryAgeText(*reminder.lastEntry, today, locale));
+    return entryStyleOf(tracker).lastEntryText.arg(due, entryAgeText(*reminder.lastEntry, today, locale));
 }
 
 bool DueItemList::shows(const RecordId &trackerId) const

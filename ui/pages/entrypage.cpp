@@ -45,7 +45,7 @@ constexpr QLatin1StringView lengthKeyPrefix("period-");
 /// Returns a rolling length, unless \p tracker has a budget for a calendar period.
 PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
 {
-    if (tracker.isJournal())
+    if (traitsOf(tracker).isMainlyNote)
         return PeriodSelector::AllTime;
     const TrackerView view(tracker);
     const QList<TrackerField> fields = view.visibleFields();
@@ -309,15 +309,14 @@ void EntryPage::updateFieldBox()
     QList<TrackerField> fields;
     if (hasSeveralViews) {
         fields = m_tracker->visibleFields();
-        fields.removeIf([](const TrackerField &field) {
-            return field.key == carfield::partial || field.key == carfield::missed;
-        });
+        const QMap<QString, QString> qualifiers = entryStyleOf(*m_tracker).qualifiers;
+        fields.removeIf([&qualifiers](const TrackerField &field) { return qualifiers.contains(field.key); });
         for (const CalculatedField &field : m_tracker->shownCalculatedFields())
             fields += field.toField();
     }
     QVariant selected = m_fieldBox->currentData();
     if (hasSeveralViews && !selected.isValid())
-        selected = TrackerView::leadingKeyOf(*m_tracker);
+        selected = leadingKeyOf(*m_tracker);
     m_fieldBox->clear();
     for (const TrackerField &field : std::as_const(fields))
         m_fieldBox->addItem(m_tracker->uniqueNameOf(field), field.key);
@@ -387,7 +386,8 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
     m_chart->setStatistics(statistics);
     m_notice->setStatistics(statistics);
     // Doses are counted, so their units do not matter.
-    m_omissionNotice->setOmissions(*m_tracker, statistics.doses ? QList<Omission>() : statistics.omissions);
+    m_omissionNotice->setOmissions(
+        *m_tracker, traitsOf(statistics.tracker).hasPortions ? QList<Omission>() : statistics.omissions);
     if (statistics.tracker.kind == TrackerKind::Meter && labelFilter()) { // A meter needs all readings.
         m_labelBox->setCurrentIndex(0);
         applyPeriod();
@@ -511,11 +511,11 @@ void EntryPage::showInitialPeriod()
         return;
     const Calendar &calendar = m_state.calendar();
     QDate day = calendar.dayAt(m_clock.now());
-    // A traveler's date can be ahead of the account's. A habit and a medication stay on today.
+    // A traveler's date can be ahead of the account's. Days to check and portions stay on today.
     if (const QDate ownToday = m_state.summaries().value(m_tracker->id).today; ownToday > day)
         day = ownToday;
-    else if (m_tracker->stored.latestEntryAt && !m_tracker->isHabit() &&
-             m_tracker->subject() != Subject::Medication)
+    else if (m_tracker->stored.latestEntryAt && !traitsOf(*m_tracker).hasCheckedDays &&
+             !traitsOf(*m_tracker).hasPortions)
         day = std::min(day, calendar.dayOf(*m_tracker->stored.latestEntryAt));
     m_periodSelector->showDays({day, day});
 }
@@ -625,7 +625,7 @@ void EntryPage::updateSections()
     }
     m_hasRoomForBoth = spareHeight >= minChartHeight * line;
     const bool wantsChart = m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable;
-    const bool hasFigures = m_tracker && !m_tracker->isJournal();
+    const bool hasFigures = m_tracker && !traitsOf(*m_tracker).isMainlyNote;
     const bool showsChart = hasFigures && wantsChart;
     const bool showsBoth = m_hasRoomForBoth && showsChart;
     m_tiles->setVisible(hasFigures);

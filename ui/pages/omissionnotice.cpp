@@ -1,6 +1,6 @@
 #include "ui/pages/omissionnotice.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/omissiontext.h"
 
 namespace daybook {
 

@@ -1,5 +1,6 @@
 #include "ui/pages/pagearea.h"
 
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
@@ -269,11 +270,12 @@ void PageArea::connectDueItems(const DueItemList &list)
 void PageArea::finishReminder(const DueReminder &reminder)
 {
     const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
-    if (tracker.isHabitToAvoid()) // An entry would record a lapse.
+    const EntryStyle::Done action = entryStyleOf(tracker).done;
+    if (action == EntryStyle::Done::Skip)
         Q_EMIT reminderSkipped(reminder);
-    else if (tracker.isHabit())
+    else if (action == EntryStyle::Done::CheckDay)
         Q_EMIT dayCheckRequested(tracker.id, reminder.time.day, true);
-    else if (tracker.subject() == Subject::Medication && tracker.defaultValue)
+    else if (action == EntryStyle::Done::AddDefault)
         Q_EMIT doseRequested(tracker.id);
     else if (m_destination.page != Destination::Page::Today || !m_todayPage->focusCard(tracker.id))
         activatePage(Destination::forTracker(tracker.id));

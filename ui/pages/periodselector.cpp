@@ -1,6 +1,6 @@
 #include "ui/pages/periodselector.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/periodtext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/widgets/activationguard.h"

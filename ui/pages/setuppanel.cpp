@@ -1,5 +1,6 @@
 #include "ui/pages/setuppanel.h"
 
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/scheduleedit.h"
@@ -135,7 +136,7 @@ void SetupPanel::createInputs()
         column->addStretch();
         input.control->setObjectName(u"setupAnswer%1"_s.arg(m_inputs.size()));
         input.control->setAccessibleName(question.title);
-        m_row->addWidget(cell, question.item == SetupItem::Days ? 3 : 2);
+        m_row->addWidget(cell, question.isSchedule ? 3 : 2);
         cell->show();
         setTabOrder(std::exchange(previous, input.control), input.control);
         for (const auto boxes = cell->findChildren<QCheckBox *>(); QCheckBox * box : boxes)
@@ -149,7 +150,7 @@ void SetupPanel::createControl(Input &input, const QString &text, QWidget &cell)
 {
     const SetupQuestion &question = input.question;
     const auto onEdited = [this, item = question.item] { handleEdit(item); };
-    if (question.item == SetupItem::Days)
+    if (question.isSchedule)
         return createDaysControl(input, text, cell);
     if (question.choices.isEmpty()) {
         auto *edit = new QLineEdit(text);
@@ -195,9 +196,9 @@ void SetupPanel::createDaysControl(Input &input, const QString &text, QWidget &c
             box->currentIndex() == EveryDay ? Schedule() : days->schedule();
         return chosen ? chosen->toString() : QString();
     };
-    const auto onEdited = [this, box, days] {
+    const auto onEdited = [this, box, days, item = input.question.item] {
         days->setVisible(box->currentIndex() == CertainDays);
-        handleEdit(SetupItem::Days);
+        handleEdit(item);
     };
     connect(box, &QComboBox::currentIndexChanged, this, onEdited);
     connect(days, &ScheduleEdit::edited, this, onEdited);
@@ -213,7 +214,7 @@ SetupTexts SetupPanel::editedTexts() const
     return texts;
 }
 
-void SetupPanel::handleEdit(SetupItem item)
+void SetupPanel::handleEdit(const QString &item)
 {
     m_answers.confirmed.removeAll(item);
     m_answers.corrections.remove(item);
@@ -230,7 +231,7 @@ void SetupPanel::handleEdit(SetupItem item)
 }
 
 /// Saves a unit at once if the tracker has no entries, so that the first entry gets that unit.
-void SetupPanel::applyChoice(SetupItem item)
+void SetupPanel::applyChoice(const QString &item)
 {
     if (!m_tracker || m_tracker->stored.latestEntryAt)
         return;
@@ -275,7 +276,7 @@ void SetupPanel::save()
     const auto isOther = [this](const Tracker &other) { return other.id != m_tracker->id; };
     if (result.tracker.name != m_tracker->name &&
         std::ranges::any_of(m_state.trackers().named(result.tracker.name), isOther))
-        return showProblem({SetupItem::Name, SetupProblem::Impossible,
+        return showProblem({u"name"_s, SetupProblem::Impossible,
                             tr("Another tracker has this name. Choose a different name.")});
     m_message->clear();
     m_isSaving = true;

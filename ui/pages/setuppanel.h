@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/setup/trackersetup.h"
+#include "models/setup/setupquestion.h"
 #include "ui/presentation/accountstate.h"
 
 #include <QWidget>
@@ -57,9 +57,9 @@ private:
     void createInputs();
     void createControl(Input &input, const QString &text, QWidget &cell);
     void createDaysControl(Input &input, const QString &text, QWidget &cell);
-    void applyChoice(SetupItem item);
+    void applyChoice(const QString &item);
     SetupTexts editedTexts() const;
-    void handleEdit(SetupItem item);
+    void handleEdit(const QString &item);
     void showProblem(const SetupProblem &problem);
     void save();
     void dismiss();

@@ -2,7 +2,7 @@
 
 #include "models/calendar/calendar.h"
 #include "models/calendar/dueitem.h"
-#include "models/statistics/statistics.h"
+#include "models/statistics/summary.h"
 #include "models/tracker/trackerlist.h"
 #include "ui/presentation/viewstate.h"
 

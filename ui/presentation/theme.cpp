@@ -1,5 +1,6 @@
 #include "ui/presentation/theme.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/tracker.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -162,7 +163,7 @@ QIcon applicationIcon() { return themedIcon("daybook"_L1); }
 
 QIcon trackerIcon(const Tracker &tracker, const QPalette &palette)
 {
-    return coloredIcon(u"subject-"_s + subjectName(tracker.subject()), trackerColor(tracker.color, palette));
+    return coloredIcon(u"subject-"_s + traitsOf(tracker).name, trackerColor(tracker.color, palette));
 }
 
 } // namespace daybook

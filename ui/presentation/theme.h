@@ -23,7 +23,7 @@ QColor trackerColor(const QString &name, const QPalette &palette);
 void applyTheme(Theme theme);
 
 QIcon applicationIcon();
-/// Returns the icon for the Tracker::subject() of \p tracker in its trackerColor(). Call this function again
+/// Returns the icon for the subject of \p tracker in its trackerColor(). Call this function again
 /// after the palette has changed.
 QIcon trackerIcon(const Tracker &tracker, const QPalette &palette);
 

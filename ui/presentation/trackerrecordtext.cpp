@@ -2,7 +2,8 @@
 
 #include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/periodtext.h"
+#include "models/figures/targettext.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"

@@ -2,7 +2,6 @@
 
 #include "models/calendar/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "models/statistics/figuretext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/screenfitter.h"

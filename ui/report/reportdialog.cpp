@@ -1,6 +1,5 @@
 #include "ui/report/reportdialog.h"
 
-#include "models/statistics/figuretext.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"

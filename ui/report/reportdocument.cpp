@@ -1,8 +1,10 @@
 #include "ui/report/reportdocument.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "models/statistics/figuretext.h"
+#include "models/figures/omissiontext.h"
+#include "models/figures/periodtext.h"
 #include "models/subjects/money/cumulativespending.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/fieldcomparisonrenderer.h"
@@ -219,7 +221,7 @@ void ReportDocument::addCharts(const TrackerStatistics &statistics)
                 other.displayUnit() == field.displayUnit() && !(omitsIncome && other.isIncome);
         TrackerStatistics shown = statistics;
         if (!units.isEmpty())
-            shown.habitDays.clear();
+            shown.details.clear();
         if (const ChartData chart(shown, isShown); units.isEmpty() || !chart.items().isEmpty())
             addChart(chart);
         units += field.displayUnit();

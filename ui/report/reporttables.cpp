@@ -1,14 +1,16 @@
 #include "ui/report/reporttables.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/figures/figurebuilder.h"
+#include "models/figures/numbertext.h"
+#include "models/figures/targettext.h"
 #include "models/statistics/fieldscale.h"
-#include "models/statistics/figuretext.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
-#include "sync/internal/widgets/themedicon.h"
 #include "ui/chart/chartdata.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
+#include "ui/subjects/money/labelbudgettable.h"
 
 #include <algorithm>
 
@@ -26,16 +28,6 @@ struct ReportTables
 
 /// More fields do not fit side by side, and share one column.
 constexpr qsizetype maxReportValueColumns = 6;
-
-/// Returns a cell that marks \p text as below or above the target if \p comparison is not 0.
-PageTable::Cell markedCell(const QString &text, int comparison)
-{
-    static const QColor color = severityColor(Severity::Warning, lightPalette());
-    if (comparison == 0)
-        return {text};
-    const QString arrow = comparison > 0 ? u"▲\u00a0"_s : u"▼\u00a0"_s;
-    return {arrow + text, color};
-}
 
 /// Adds a column for each field of \p chart to \p table, and to each row the cells that \p cellOf returns.
 void addFieldColumns(PageTable &table, const ChartData &chart,
@@ -138,10 +130,10 @@ PageTable dayPartTable(const ChartData &chart, const QLocale &locale)
         const QString mean = format(*values.mean);
         const int comparison = chart.definition(field).compareAsShown(*values.mean, format);
         if (values.count == parts[row].count)
-            return markedCell(mean, comparison);
+            return PageTable::Cell::marked(mean, comparison);
         //: An average and the number of values, such as "64 (n = 12)"
-        return markedCell(ReportTables::tr("%1 (n = %2)").arg(mean, locale.toString(values.count)),
-                          comparison);
+        return PageTable::Cell::marked(
+            ReportTables::tr("%1 (n = %2)").arg(mean, locale.toString(values.count)), comparison);
     });
     return table;
 }
@@ -166,7 +158,7 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
         int comparison = definition.asOf(bucket.period.range.to).compareAsShown(*total, format);
         if (bucket.isPartial) // A partial period can still reach its minimum.
             comparison = std::max(comparison, 0);
-        return markedCell(format(*total), comparison);
+        return PageTable::Cell::marked(format(*total), comparison);
     });
     if (statistics.overall.fields.size() == 1)
         table.columns.last().title = chart.legendText(0);
@@ -195,27 +187,6 @@ PageTable labelTotalTable(const ChartData &chart, const QLocale &locale)
     return table;
 }
 
-PageTable labelBudgetTable(const ChartData &chart, const QLocale &locale)
-{
-    PageTable table{ReportTables::tr("Budgets by Label"),
-                    {{ReportTables::tr("Label")},
-                     {ReportTables::tr("Spending"), Qt::AlignRight},
-                     {},
-                     {ReportTables::tr("Budget")}}};
-    const TrackerField &field = chart.definition(0);
-    for (const LabelTotal &label : chart.statistics().labels) {
-        if (!label.hasBudget())
-            continue;
-        const bool isExceeded = label.budget && label.budget->isExceeded();
-        const PageTable::Cell state = markedCell(labelBudgetText(field, label, locale), isExceeded ? 1 : 0);
-        PageTable::Cell bar{QString(), isExceeded ? state.color : chart.color(0, lightPalette())};
-        if (label.budget)
-            bar.barPercentage = label.budget->percentage();
-        table.rows.append({{label.label}, {labelAmountText(field, label, locale)}, bar, state});
-    }
-    return table;
-}
-
 } // namespace
 
 QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const QLocale &locale)
@@ -229,7 +200,7 @@ QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const 
     if (chart.hasBars() && statistics.bucketUnit != PeriodUnit::Day)
         tables += periodTotalTable(chart, locale);
     if (LabelBreakdown::appliesTo(statistics)) {
-        tables += labelBudgetTable(chart, locale);
+        tables += labelBudgetTable(statistics, chart.color(0, lightPalette()), locale);
         tables += labelTotalTable(chart, locale);
     }
     tables.removeIf([](const PageTable &table) { return table.rows.isEmpty(); });
@@ -282,7 +253,7 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
             return {text};
         const QDate day = section.statistics.calendar.dayOf(section.entries[row].recordedAt);
         const auto format = [&field](const Rational &other) { return formatValue(field, other); };
-        return markedCell(text, field.asOf(day).compareAsShown(number, format));
+        return PageTable::Cell::marked(text, field.asOf(day).compareAsShown(number, format));
     });
     const bool hasRoom = fields.size() < maxReportValueColumns;
     const auto calculatedFields = hasRoom ? tracker.shownCalculatedFields() : QList<CalculatedField>();

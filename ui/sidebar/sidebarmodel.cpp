@@ -1,6 +1,6 @@
 #include "ui/sidebar/sidebarmodel.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/syncblocker.h"

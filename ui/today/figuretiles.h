@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/figurebuilder.h"
 
 #include <QWidget>
 

@@ -1,7 +1,5 @@
 #include "ui/today/trackercard.h"
 
-#include "models/statistics/figuretext.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/iconlabel.h"
@@ -162,21 +160,18 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_icon->setIcon(trackerIcon(tracker, palette()));
 
     const TrackerView view(tracker);
-    const Subject subject = tracker.subject();
-    const bool isHabit = subject == Subject::Habit;
-    const bool hasTrend = !isHabit && subject != Subject::Medication && subject != Subject::Journal;
+    m_style = entryStyleOf(tracker);
+    const SubjectTraits &traits = traitsOf(tracker);
     const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal();
-    m_sparklineArea->setVisible(hasTrend && m_summary.sparkline.size() > 1);
-    m_target->setVisible(!isHabit && subject != Subject::Journal);
-    m_progressArea->setVisible(hasGoal || (hasTrend && targetFieldIndex(view) && !isAveraged(view.kind)));
+    m_sparklineArea->setVisible(m_style.hasTrend && m_summary.sparkline.size() > 1);
+    m_target->setVisible(m_style.hasTarget);
+    m_progressArea->setVisible(hasGoal ||
+                               (m_style.hasTrend && targetFieldIndex(view) && !isAveraged(view.kind)));
 
     const TrackerField first = view.visibleFields().constFirst();
-    const bool needsNoValue =
-        isRating() || (isHabit && (first.type == FieldType::CheckMark || tracker.isHabitToAvoid()));
-    QStringList choices = isRating() ? first.ratingWords : suggestedLabels(tracker);
-    if (const TrackerField *partial = tracker.field(carfield::partial);
-        subject == Subject::Car && partial && !partial->isHidden)
-        choices = QStringList{partial->name};
+    QStringList choices = isRating() ? first.ratingWords : m_style.labelTexts();
+    if (!m_style.cardCheckKey.isEmpty())
+        choices = QStringList{tracker.field(m_style.cardCheckKey)->name};
     constexpr qsizetype maxWords = 5; // More words do not fit into a card.
     for (qsizetype i = 0; isRating() && i < choices.size(); ++i) {
         if (choices[i].isEmpty() || choices.size() > maxWords)
@@ -191,24 +186,24 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     }
     m_choices->setAccessibleName(tracker.title());
     m_choices->setVisible(!choices.isEmpty());
-    m_days->setVisible(isHabit);
-    if (isHabit)
-        m_days->setDays(tracker, m_summary.habitDays);
-    m_input->setHidden(needsNoValue && text().isEmpty());
+    m_days->setVisible(traits.hasCheckedDays);
+    if (traits.hasCheckedDays)
+        m_days->setDays(tracker, habitDaysOf(m_summary));
+    m_input->setHidden(m_style.cardInput != EntryStyle::CardInput::Text && text().isEmpty());
     m_addButton->setHidden(m_input->isHidden());
-    m_label->setVisible(subject == Subject::Money);
+    m_label->setVisible(traits.hasPayments);
     updateInput();
     update();
 }
 
-bool TrackerCard::isRating() const { return m_tracker.subject() == Subject::Mood; }
+bool TrackerCard::isRating() const { return m_style.cardInput == EntryStyle::CardInput::Rating; }
 
 QString TrackerCard::label() const
 {
     if (!m_label->isHidden())
         return m_label->text().trimmed();
-    const QString chosen = suggestedLabels(m_tracker).value(m_choices->currentIndex());
-    return m_lookup && !chosen.isEmpty() ? labelToStore(chosen, m_lookup->labels(m_tracker.id)) : chosen;
+    const SuggestedLabel chosen = m_style.labels.value(m_choices->currentIndex());
+    return m_lookup && !chosen.text.isEmpty() ? chosen.toStore(m_lookup->labels(m_tracker.id)) : chosen.text;
 }
 
 void TrackerCard::updateInput()
@@ -218,7 +213,7 @@ void TrackerCard::updateInput()
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
-    if (m_tracker.isJournal())
+    if (traitsOf(m_tracker).isMainlyNote)
         m_input->setPlaceholderText(tr("Note"));
     else if (fields.size() > 1 || primary.unit.isEmpty())
         m_input->setPlaceholderText(names);
@@ -227,9 +222,8 @@ void TrackerCard::updateInput()
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
         QStringList{m_value->text(), m_age->text(), m_target->text()}.join(u'\n').trimmed());
-    if (m_tracker.defaultValue && text().isEmpty() && primary.unit.isEmpty() &&
-        m_tracker.subject() == Subject::Medication)
-        m_addButton->setText(tr("Add Dose"));
+    if (m_tracker.defaultValue && text().isEmpty() && !m_style.addDefaultText.isEmpty())
+        m_addButton->setText(m_style.addDefaultText);
     else if (m_tracker.defaultValue && text().isEmpty())
         m_addButton->setText(tr("Add %1").arg(formatQuantity(primary, *m_tracker.defaultValue, locale())));
     else
@@ -243,14 +237,14 @@ QString TrackerCard::text() const { return m_input->text().trimmed(); }
 
 QString TrackerCard::valuesText() const
 {
-    if (m_tracker.subject() != Subject::Car || m_chosenIndex < 0 || text().isEmpty())
+    if (m_style.cardCheckKey.isEmpty() || m_chosenIndex < 0 || text().isEmpty())
         return text();
     const QList<TrackerField> fields = m_tracker.visibleFields();
-    const qsizetype partial =
-        std::ranges::find(fields, QString(carfield::partial), &TrackerField::key) - fields.begin();
+    const qsizetype checked =
+        std::ranges::find(fields, m_style.cardCheckKey, &TrackerField::key) - fields.begin();
     QStringList parts = splitValues(text(), fields);
-    parts.resize(std::max(parts.size(), partial + 1));
-    parts[partial] = u"x"_s;
+    parts.resize(std::max(parts.size(), checked + 1));
+    parts[checked] = u"x"_s;
     return parts.join(u'/');
 }
 
@@ -296,7 +290,7 @@ void TrackerCard::submit()
     EntryFields fields{};
     fields.trackerId = m_tracker.id;
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
-    if (m_tracker.isJournal() && !text().isEmpty()) {
+    if (traitsOf(m_tracker).isMainlyNote && !text().isEmpty()) {
         const auto entry = validateTexts(fields, {{u"note"_s, text()}}, locale());
         if (const auto *error = std::get_if<FieldError>(&entry))
             return showError(error->text);
@@ -330,7 +324,7 @@ void TrackerCard::explainInvalidInput()
                            .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker))};
     if (const QStringList meanings = possibleMeanings(text(), fields, locale()); meanings.size() > 1) {
         problem = ambiguousValueError(text(), meanings);
-    } else if (fields.size() == 1 || text().isEmpty() || m_tracker.subject() == Subject::Money) {
+    } else if (fields.size() == 1 || text().isEmpty() || traitsOf(m_tracker).hasPayments) {
         const auto value = validateValue(fields.first(), text(), locale());
         if (const auto *error = std::get_if<FieldError>(&value))
             problem = *error;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/subjects/subject.h"
 
 #include <QWidget>
 
@@ -36,7 +36,7 @@ public:
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
 
     QString text() const;       ///< the input, without surrounding spaces
-    QString valuesText() const; ///< text() with the check mark of a partial fill-up
+    QString valuesText() const; ///< text() with the check mark EntryStyle::cardCheckKey
     void clear();
     void showError(const QString &text);
     /// Puts the controls of this card after \p previous in the tab order, and returns the last of them.
@@ -67,6 +67,7 @@ private:
     Tracker m_tracker;
     Tracker m_typedFor; ///< the definition when the typing began; another device can change the units
     TrackerSummary m_summary;
+    EntryStyle m_style;
     const EntryLookup *m_lookup = nullptr;
     IconLabel *m_icon;
     QWidget *m_sparklineArea;
@@ -78,7 +79,7 @@ private:
     QLabel *m_target;
     QLabel *m_reading; ///< shows how a duration or a calculation is read
     HabitStrip *m_days;
-    ChoiceButtons *m_choices; ///< the points of a rating, the suggested labels, or a partial fill-up
+    ChoiceButtons *m_choices; ///< the points of a rating, the suggested labels, or a check mark
     int m_chosenIndex = -1;   ///< in `m_choices`; for a rating, the last one of today
     QLineEdit *m_input;
     SuggestionEdit *m_label;

@@ -1,6 +1,6 @@
 #include "ui/today/welcomepage.h"
 
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"

@@ -1,5 +1,6 @@
 #include "ui/trackers/formulaeditor.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -162,7 +163,8 @@ void FormulaEditor::updateUnits()
     for (const Row &row : std::as_const(m_rows)) {
         Tracker typed = m_tracker;
         const bool isValid = row.formula->text() == row.initialText ||
-                             Calculator::setFormula(typed, row.field.key, row.formula->text(), locale());
+                             Calculator::setFormula(typed, row.field.key, row.formula->text(), locale(), {},
+                                                    traitsOf(typed).heightKey);
         row.units->setText(isValid
                                ? Calculator::unitsText(typed, typed.calculatedField(row.field.key)->formula)
                                : QString());
@@ -218,7 +220,8 @@ bool FormulaEditor::applyTo(Tracker &tracker)
         const auto from = row.changeDate->validate(previousStart, *row.error);
         if (!from)
             return false;
-        const auto set = Calculator::setFormula(tracker, row.field.key, row.formula->text(), locale(), *from);
+        const auto set = Calculator::setFormula(tracker, row.field.key, row.formula->text(), locale(), *from,
+                                                traitsOf(tracker).heightKey);
         if (!set)
             return fail(row, row.formula, set.error().detail);
     }

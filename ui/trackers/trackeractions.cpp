@@ -1,7 +1,7 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/subjects/money/labelbudget.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
@@ -65,7 +65,7 @@ QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edite
             old->displayUnit() == field.displayUnit() || (conversion && conversion->isIdentity());
         const bool staysTime = old->isDuration() && conversion;
         // A new dose, such as 1 g instead of 500 mg, must not change the earlier doses.
-        if (!isSameUnit && !staysTime && original.subject() != Subject::Medication)
+        if (!isSameUnit && !staysTime && !traitsOf(original).hasPortions)
             changes.append({field.key, from, field.displayUnit()});
     }
     return changes;

@@ -1,5 +1,6 @@
 #include "ui/widgets/pagelayout.h"
 
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/theme.h"
 #include "ui/widgets/printabletext.h"
 
@@ -50,6 +51,15 @@ PageLayout::PaintFunction pageBarItem(const QRectF &rect, int percentage, const 
 }
 
 } // namespace
+
+PageTable::Cell PageTable::Cell::marked(const QString &text, int comparison)
+{
+    static const QColor color = severityColor(Severity::Warning, lightPalette());
+    if (comparison == 0)
+        return {text};
+    const QString arrow = comparison > 0 ? u"▲\u00a0"_s : u"▼\u00a0"_s;
+    return {arrow + text, color};
+}
 
 QFont PageTextStyle::font() const
 {

@@ -39,6 +39,9 @@ struct PageTable
         QString text;
         QColor color = {};                     ///< the normal text color if invalid
         std::optional<int> barPercentage = {}; ///< from 0 to 100; the cell shows a bar and has no text
+
+        /// Returns a cell that marks \p text as below or above the target if \p comparison is not 0.
+        static Cell marked(const QString &text, int comparison);
     };
 
     QString title;

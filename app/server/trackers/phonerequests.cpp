@@ -6,8 +6,10 @@
 #include "models/checks/checkedentry.h"
 #include "models/conversion/version2tracker.h"
 #include "models/subjects/money/payment.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
+#include "models/tracker/valuetext.h"
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/objectreader.h"
 
@@ -157,10 +159,10 @@ bool canBeNegative(const Tracker &tracker, const TrackerField &field)
     if (field.type != FieldType::Number)
         return false;
     if (isCurrency(field.unit) || field.spendingSign != 0) // A refund has the other sign.
-        return tracker.subject() != Subject::Car && !field.isIncome;
+        return traitsOf(tracker).hasRefunds && !field.isIncome;
     if (const auto lowerLimit = field.lowerLimit())
         return lowerLimit->sign() < 0;
-    const bool isUnknownQuantity = field.unit.isEmpty() && tracker.subject() == Subject::Other;
+    const bool isUnknownQuantity = field.unit.isEmpty() && traitsOf(tracker).isGeneric;
     return isUnknownQuantity || dimensionOf(field.unit) == Dimension::Temperature;
 }
 
@@ -198,7 +200,7 @@ QByteArray encodeDefinition(const Tracker &tracker)
         .text("color", tracker.color)
         .text("group", tracker.group)
         .text("kind", trackerKindName(tracker.kind))
-        .text("subject", subjectName(tracker.subject()))
+        .text("subject", traitsOf(tracker).name)
         .rawJson("fields", jsonArray(fields));
     if (hasDescendingPair(tracker))
         writer.rawJson("descending",
@@ -373,7 +375,7 @@ QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, co
         .rawJson("ranges", jsonArray(ranges));
     // Except in a journal, a note must not replace the last reading or dose.
     const auto last = std::ranges::find_if(recents, [&tracker](const RecentEntry &recent) {
-        return tracker.subject() == Subject::Journal || !recent.entry.fields.values.isEmpty();
+        return traitsOf(tracker).isMainlyNote || !recent.entry.fields.values.isEmpty();
     });
     if (!recents.isEmpty())
         writer.rawJson("last", encodeReadableEntry(tracker, last != recents.end() ? *last : recents.first()));

@@ -3,6 +3,7 @@
 #include "models/checks/checkedentry.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
+#include "models/tracker/valuetext.h"
 
 #include <array>
 

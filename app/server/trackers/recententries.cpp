@@ -1,5 +1,6 @@
 #include "app/server/trackers/recententries.h"
 
+#include "models/checks/plausibility.h"
 #include "models/statistics/fieldscale.h"
 #include "models/statistics/suspects.h"
 
@@ -30,7 +31,7 @@ std::vector<RecordedValue> valuesOf(const TrackerField &field, const QList<Recen
 bool exceedsLimits(const Tracker &tracker, const QList<RecentEntry> &entries)
 {
     return std::ranges::any_of(tracker.visibleFields(), [&](const TrackerField &field) {
-        const PhysicalLimits limits = PhysicalLimits::of(tracker, field);
+        const PhysicalLimits limits = physicalLimitsOf(tracker, field);
         return std::ranges::any_of(valuesOf(field, entries), [&limits](const RecordedValue &value) {
             return !value.isConfirmed && !limits.allows(value.steps);
         });
@@ -43,7 +44,7 @@ void setImpossibleValuesApart(const Tracker &tracker, QList<RecentEntry> &entrie
         const std::vector<RecordedValue> values = valuesOf(field, entries);
         if (values.empty())
             continue;
-        const QSet<qint64> indexes = findImpossibleValues(PhysicalLimits::of(tracker, field), values);
+        const QSet<qint64> indexes = findImpossibleValues(physicalLimitsOf(tracker, field), values);
         for (const qint64 i : indexes)
             entries[i].impossibleValues.insert(field.key, entries[i].entry.fields.values.take(field.key));
     }

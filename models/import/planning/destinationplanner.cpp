@@ -5,6 +5,7 @@
 #include "models/import/parsers/unitspelling.h"
 #include "models/import/planning/fieldunits.h"
 #include "models/import/planning/profilesuggester.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"
 
@@ -391,7 +392,7 @@ bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, Ser
 void DestinationPlanner::completeCurrencies(Tracker &tracker, bool isNew)
 {
     const TrackerField *spending = tracker.spendingField();
-    if (!spending || m_planned.contains(tracker.id) || tracker.declaredSubject == Subject::Other)
+    if (!spending || m_planned.contains(tracker.id) || declaredTraitsOf(tracker).isGeneric)
         return;
     const QString currency = spending->unit.isEmpty() && isNew ? assumedCurrency() : spending->unit;
     for (TrackerField &field : tracker.fields) {
@@ -480,7 +481,7 @@ void DestinationPlanner::checkKind(const SourceField &source, const SeriesDestin
     const TrackerKind kind = planned.aggregationOf(field);
     const QString header = source.rule->headers.first();
     const bool isOwnDefinition =
-        destination.fields[source.index].isNew && planned.declaredSubject == Subject::Other;
+        destination.fields[source.index].isNew && declaredTraitsOf(planned).isGeneric;
     if (isOwnDefinition || source.rule->kind == kind || source.values->count == 0 ||
         (kind != TrackerKind::Meter && kind != TrackerKind::Amount))
         return;

@@ -2,6 +2,7 @@
 
 #include "models/import/parsers/unitspelling.h"
 #include "models/import/planning/fieldunits.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
 
 using namespace Qt::StringLiterals;
@@ -98,7 +99,7 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     case FieldType::Number: break;
     }
     if (source.definition.type == FieldType::CheckMark)
-        return m_tracker.isHabit();
+        return traitsOf(m_tracker).hasCheckedDays;
     // The amounts of a statement are neither measurements nor quantities in another unit.
     const bool isBooked = m_profile.spendingSign != 0 && source.rule.kind == TrackerKind::Amount;
     if (!isMoney(field) && isBooked)

@@ -1,5 +1,6 @@
 #include "models/import/planning/importplan.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 
 #include <cmath>
@@ -347,7 +348,7 @@ void ImportPlan::checkSign(const SourceSeries &series, const TableMapping &mappi
     }
     SeriesDestination::Target &target = destination.fields.first();
     // A new field follows the file, unless it comes from a template.
-    const bool followsFile = target.isNew && tracker.declaredSubject == Subject::Other;
+    const bool followsFile = target.isNew && declaredTraitsOf(tracker).isGeneric;
     const TrackerField *field = followsFile ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
     if (profile.invertsSigns || !field || field->isIncome ||

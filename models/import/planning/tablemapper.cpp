@@ -6,7 +6,7 @@
 #include "models/import/planning/profilebinding.h"
 #include "models/import/planning/profileeditor.h"
 #include "models/import/planning/profilesuggester.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
@@ -425,13 +425,13 @@ void TableMapper::chooseTracker(const QString &series)
     if (!mapped)
         return;
     m_result.trackers.insert(series, *mapped);
-    m_profile.importsNotes |= mapped->tracker.isJournal();
+    m_profile.importsNotes |= traitsOf(mapped->tracker).isMainlyNote;
     const bool isApplied = m_result.origin == Origin::Given ||
                            (m_result.origin == Origin::Confirmed && (isConfirmed || mapped->isChosen));
     if (mapped->tracker.fields.isEmpty() || isApplied)
         return;
     m_openFieldKeys[series] = FieldMapper(m_columns, m_profile, series, mapped->tracker).suggest();
-    if (mapped->tracker.declaredSubject == Subject::Sleep)
+    if (declaredTraitsOf(mapped->tracker).importRules.isDatedByEnd)
         dateByWaking();
 }
 
@@ -462,7 +462,7 @@ void TableMapper::dateByDuration()
         return;
     const auto duration = std::ranges::find_if(m_profile.columns, [this](const ColumnRule &rule) {
         const Tracker tracker = m_result.trackers.value(rule.series).tracker;
-        return isValueRole(rule.role) && rule.until < 0 && tracker.subject() == Subject::Sleep &&
+        return isValueRole(rule.role) && rule.until < 0 && traitsOf(tracker).importRules.isDatedByEnd &&
                rule.key == tracker.fields.first().key && tracker.fields.first().displayUnit() == u"h";
     });
     if (duration != m_profile.columns.end())
@@ -482,7 +482,7 @@ void TableMapper::updatePlaceholder()
     const bool isChosen = !chosenNameOf({}).isEmpty();
     const Tracker tracker =
         isChosen ? chosenTracker() : m_context.trackers.forId(m_options.preferredTrackerId);
-    if (!tracker.isJournal())
+    if (!traitsOf(tracker).isMainlyNote)
         return;
     // In the series of a deselected column, the user is still asked whether that column fills a field.
     const auto deselected = std::ranges::find_if(std::as_const(rules), &ColumnRule::describesValue);
@@ -515,13 +515,13 @@ std::optional<MappedTracker> TableMapper::guessTracker(const QString &series)
         if (!field || tracker.isRemoved() || std::ranges::any_of(m_result.trackers, isTaken))
             continue;
         if (tracker.id == m_options.preferredTrackerId &&
-            (m_profile.spendingSign == 0 || tracker.subject() == Subject::Money))
+            (m_profile.spendingSign == 0 || traitsOf(tracker).hasPayments))
             return MappedTracker{tracker};
         const QString name = foldCase(tracker.name);
         if (name == foldCase(series) || name == foldCase(u"%1 (%2)"_s.arg(series, field->unit)))
             named = MappedTracker{tracker};
         const bool hasSameValue =
-            isMoney ? tracker.subject() == Subject::Money
+            isMoney ? traitsOf(tracker).hasPayments
                     : !isGenericFieldName(first.field) &&
                           (foldCase(field->name) == foldCase(first.field) || field->key == first.key);
         // A name such as "Weight (Sample)" restricts the tracker to certain entries.

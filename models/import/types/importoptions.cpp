@@ -4,7 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/textencoding.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/subjects/subject.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

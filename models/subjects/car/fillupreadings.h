@@ -1,11 +1,21 @@
 #pragma once
 
 #include "models/statistics/reading.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/trackerview.h"
 
 #include <QHash>
 
 namespace daybook {
+
+/// The keys of the fields of a car. See "Fuel economy" in statistics.md.
+namespace carfield {
+inline constexpr QLatin1StringView odometer = Calculator::odometerKey;
+inline constexpr QLatin1StringView fuel = Calculator::fuelKey;
+inline constexpr QLatin1StringView partial("partial"); ///< a check mark: the tank is not full
+inline constexpr QLatin1StringView missed("missed");   ///< a check mark: the previous fill-up has no entry
+inline constexpr QLatin1StringView economy("economy"); ///< a calculated field
+} // namespace carfield
 
 /// Presents the entries of a car as the inputs of a formula that uses its odometer.
 ///

@@ -1,5 +1,7 @@
 #include "models/subjects/money/cumulativespending.h"
 
+#include "models/subjects/subject.h"
+
 namespace daybook {
 
 namespace {
@@ -20,7 +22,7 @@ std::optional<Rational> positiveBudgetOf(const TrackerField &field)
 std::optional<CumulativeSpending> cumulativeSpendingOf(const TrackerStatistics &statistics)
 {
     const Tracker &tracker = statistics.tracker;
-    if (tracker.subject() != Subject::Money || statistics.bucketUnit != PeriodUnit::Day)
+    if (!traitsOf(tracker).hasPayments || statistics.bucketUnit != PeriodUnit::Day)
         return {};
     const TrackerField field = tracker.visibleFields().constFirst();
     CumulativeSpending spending{.budget = positiveBudgetOf(field)};

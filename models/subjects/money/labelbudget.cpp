@@ -1,8 +1,7 @@
 #include "models/subjects/money/labelbudget.h"
 
+#include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
-
-#include <QCoreApplication>
 
 namespace daybook {
 
@@ -41,7 +40,7 @@ QMap<QString, Target> currentLabelBudgets(const TrackerField &field)
 Result<void> setLabelBudget(Tracker &tracker, const QString &label, const std::optional<Quantity> &limit,
                             QDate start)
 {
-    if (tracker.subject() != Subject::Money)
+    if (!traitsOf(tracker).hasPayments)
         return Error{
             ErrorKind::InvalidArgument,
             LabelBudgetText::tr("Only a tracker for money has budgets by label. Choose another tracker.")};

@@ -18,7 +18,7 @@ QMap<QString, Target> currentLabelBudgets(const TrackerField &field);
 /// Limits the spending with \p label to \p limit from \p start on, or for all time if that is null. An empty
 /// \p limit removes the budget from that day on.
 ///
-/// Fails with InvalidArgument and a translated detail unless \p tracker is a Subject::Money, \p label is
+/// Fails with InvalidArgument and a translated detail unless \p tracker is for money, \p label is
 /// valid, and \p limit is positive.
 Result<void> setLabelBudget(Tracker &tracker, const QString &label, const std::optional<Quantity> &limit,
                             QDate start);

@@ -1,6 +1,6 @@
 #include "models/subjects/money/payment.h"
 
-#include <QCoreApplication>
+#include "models/subjects/subject.h"
 
 using namespace Qt::StringLiterals;
 
@@ -116,7 +116,7 @@ EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKi
 
 std::optional<QString> pairedIncomeKey(const Tracker &tracker)
 {
-    if (tracker.subject() != Subject::Money)
+    if (!traitsOf(tracker).hasPayments)
         return {};
     const QStringList keys = incomeKeys(tracker);
     return keys.isEmpty() ? std::nullopt : std::optional(keys.first());
@@ -130,6 +130,16 @@ Quantity withTypedSign(const Tracker &tracker, const QString &fieldKey, Quantity
     return value;
 }
 
+TrackerField moneyField(const QString &key, const QString &name, const QLocale &locale)
+{
+    const QString currency = locale.currencySymbol(QLocale::CurrencyIsoCode);
+    return {.key = key,
+            .name = name,
+            .unit = currency,
+            .decimals = currencyDecimals(currency),
+            .spendingSign = 1};
+}
+
 Tracker withIncomeField(Tracker tracker)
 {
     if (!incomeKeys(tracker).isEmpty())
@@ -137,7 +147,7 @@ Tracker withIncomeField(Tracker tracker)
     const TrackerField spending = *tracker.spendingField();
     SeededRandom random(qFromBigEndian<quint64>(tracker.id.uuid().data4) + quint64(tracker.fields.size()));
     tracker.addField({.key = {},
-                      .name = QCoreApplication::translate("TrackerTemplates", "Income"),
+                      .name = QCoreApplication::translate("MoneySubject", "Income"),
                       .unit = spending.unit,
                       .decimals = spending.decimals,
                       .aggregation = spending.aggregation,

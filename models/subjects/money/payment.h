@@ -39,8 +39,8 @@ QString descriptionWords(const QString &text);
 /// or if \p tracker has no field for \p kind.
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);
 
-/// Returns the key of the income field that shares one input with the spending of a Subject::Money. Returns
-/// no value for other subjects, and if \p tracker has no income in the currency of its spending.
+/// Returns the key of the income field that shares one input with the spending of a tracker for money.
+/// Returns no value for other subjects, and if \p tracker has no income in the currency of its spending.
 std::optional<QString> pairedIncomeKey(const Tracker &tracker);
 
 /// Converts \p value of the field \p fieldKey from its stored sign to the sign that a user types, or back.
@@ -49,6 +49,8 @@ std::optional<QString> pairedIncomeKey(const Tracker &tracker);
 /// tracker stores the signs of a bank statement. All other values are returned unchanged.
 Quantity withTypedSign(const Tracker &tracker, const QString &fieldKey, Quantity value);
 
+/// Returns a field for spending in the currency of \p locale.
+TrackerField moneyField(const QString &key, const QString &name, const QLocale &locale);
 /// Returns \p tracker with a field for income in the currency of its Tracker::spendingField(), which must
 /// exist. Devices that add this field to the same definition choose the same key.
 Tracker withIncomeField(Tracker tracker);

@@ -208,4 +208,74 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
     return withPayee(typed, payeeOf(row.fields));
 }
 
+std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryFields &draft,
+                                            const AdjacentEntries &adjacent)
+{
+    if (draft.occurrence || !paymentOf(tracker, draft))
+        return {};
+    const QList<Entry> typed{{{}, draft}};
+    for (const QList<Entry> others = adjacent.earlier + adjacent.later; const Entry &other : others) {
+        const bool repeatsRule = other.fields.occurrence && !matchPayments(tracker, {other}, typed).isEmpty();
+        const bool repeatsRow = other.id.isDerived() && !matchPayments(tracker, typed, {other}).isEmpty();
+        if (!repeatsRule && !repeatsRow)
+            continue;
+        if (const auto payment = paymentOf(tracker, other.fields))
+            return UnusualValue{.reason = UnusualValue::Reason::SamePayment,
+                                .field = *tracker.spendingField(),
+                                .adjacentValue = {payment->amount, payment->currency},
+                                .adjacentDate = other.fields.recordedAt.date()};
+    }
+    return {};
+}
+
+QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const QList<Entry> &entries)
+{
+    QHash<RecordId, UnusualValue> repeated;
+    const auto mark = [&](const Entry &copy, const Entry &kept) {
+        const auto payment = paymentOf(tracker, kept.fields);
+        if (payment && !kept.fields.isConfirmed)
+            repeated.insert(copy.id, {.reason = UnusualValue::Reason::SamePayment,
+                                      .field = *tracker.spendingField(),
+                                      .adjacentValue = {payment->amount, payment->currency},
+                                      .adjacentDate = kept.fields.recordedAt.date()});
+    };
+    QList<Entry> rows;
+    QList<Entry> recurring;
+    QList<Entry> typed;
+    for (const Entry &stored : entries) {
+        if (!paymentOf(tracker, stored.fields))
+            continue;
+        Entry entry = stored;
+        entry.fields.occurrence = tracker.ownOccurrence(entry.fields);
+        if (entry.id.isDerived())
+            rows += entry;
+        else if (entry.fields.occurrence)
+            recurring += entry;
+        else
+            typed += entry;
+    }
+    for (const QList<Entry> expected = recurring + typed;
+         const PaymentPair &pair : matchPayments(tracker, expected, rows))
+        mark(expected[pair.expected], rows[pair.actual]);
+    for (const PaymentPair &pair : matchPayments(tracker, recurring, typed))
+        mark(typed[pair.actual], recurring[pair.expected]);
+    // A period or a row belongs to one entry. Of two entries, the paired one has the most data.
+    QHash<RecordId, Entry> owners;
+    QList<Entry> payments = rows + recurring + typed;
+    std::stable_partition(payments.begin(), payments.end(),
+                          [](const Entry &entry) { return !entry.fields.importedRow.isNull(); });
+    for (const Entry &entry : std::as_const(payments)) {
+        const auto &occurrence = entry.fields.occurrence;
+        const RecordId period = occurrence ? occurrence->entryId() : RecordId();
+        const RecordId row = entry.id.isDerived() ? entry.id : RecordId();
+        for (const RecordId &identity : {period, row, entry.fields.importedRow}) {
+            if (owners.contains(identity))
+                mark(entry, owners[identity]);
+            else if (!identity.isNull())
+                owners.insert(identity, entry);
+        }
+    }
+    return repeated;
+}
+
 } // namespace daybook

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
+#include "models/tracker/unusualvalue.h"
 
 namespace daybook {
 
@@ -35,5 +35,11 @@ QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Ent
 /// Returns \p typed after the user has paired it with \p row. It gets the row's identity and values, and
 /// keeps its date, label and note.
 EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row);
+
+/// Finds the bank row or the recurring entry that the typed \p draft probably repeats.
+std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryFields &draft,
+                                            const AdjacentEntries &adjacent);
+/// Finds the payments that two offline devices have recorded in different ways, so that neither could ask.
+QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const QList<Entry> &entries);
 
 } // namespace daybook

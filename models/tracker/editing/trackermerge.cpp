@@ -250,7 +250,7 @@ void SettingMerger::mergeProperties()
                [&](int day) { return day == 1 ? QString() : m_locale.toString(day); });
     mergeValue(u"group"_s, tr("Group"), target.group, source.group, std::identity());
     mergeValue(u"person"_s, tr("Name on reports"), target.person, source.person, std::identity());
-    if (target.declaredSubject == Subject::Other)
+    if (target.declaredSubject.isEmpty())
         target.declaredSubject = source.declaredSubject;
     if (source.startDay.isValid() && (target.startDay.isNull() || source.startDay < target.startDay))
         target.startDay = source.startDay;

@@ -1,5 +1,6 @@
-#include "models/statistics/figuretext.h"
-#include "models/tracker/editing/trackertemplates.h"
+#include "models/figures/numbertext.h"
+#include "models/figures/omissiontext.h"
+#include "models/figures/periodtext.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"

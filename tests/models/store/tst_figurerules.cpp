@@ -1,4 +1,3 @@
-#include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"

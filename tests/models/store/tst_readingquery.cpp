@@ -1,4 +1,4 @@
-#include "models/statistics/figuretext.h"
+#include "models/figures/targettext.h"
 #include "models/store/readingquery.h"
 #include "models/subjects/money/labelbudget.h"
 #include "models/tracker/trackerrecord.h"

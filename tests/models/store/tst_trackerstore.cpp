@@ -1,5 +1,4 @@
 #include "models/entry/importedid.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"

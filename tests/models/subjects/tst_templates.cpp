@@ -1,7 +1,6 @@
-#include "models/setup/trackersetup.h"
-#include "models/statistics/figuretext.h"
 #include "models/store/dueitems.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/medication/medication.h"
 #include "models/tracker/valuetext.h"
 #include "models/units/height.h"
 #include "tests/support/inspectedreader.h"
@@ -97,7 +96,7 @@ private:
         SetupAnswers answers;
         const QList<SetupQuestion> questions = setupQuestions(tracker(), irish);
         for (qsizetype i = 0; QString part : text.split(u';')) {
-            const SetupItem item = questions.at(i++).item;
+            const QString item = questions.at(i++).item;
             if (part.endsWith(u'!')) {
                 part.chop(1);
                 answers.confirmed += item;
@@ -141,8 +140,8 @@ private:
             period = {
                 {timeOf(command.section(u".."_s, 0, 0)).date(), timeOf(command.section(u".."_s, 1)).date()}};
         const TrackerStatistics statistics =
-            unwrap(readings.statistics({m_id, period, {}, TrackerView::leadingKeyOf(tracker())}, now()));
-        return command == u"doses" ? dosesText(statistics.doses.value())
+            unwrap(readings.statistics({m_id, period, {}, leadingKeyOf(tracker())}, now()));
+        return command == u"doses" ? dosesText(dosesOf(statistics).value().settlement)
                                    : figuresText(statistics, text.split(u' ').mid(1));
     }
 
@@ -223,7 +222,7 @@ private Q_SLOTS:
             const QList<SetupQuestion> questions = setupQuestions(item.tracker, irish);
             QVERIFY(questions.size() <= 3);
             QCOMPARE(questions.isEmpty(), item.id == u"custom");
-            QCOMPARE(item.tracker.subject(), item.tracker.declaredSubject);
+            QCOMPARE(traitsOf(item.tracker).name, declaredTraitsOf(item.tracker).name);
             SetupAnswers answers;
             for (const SetupQuestion &question : questions)
                 answers.texts[question.item] = question.answer;

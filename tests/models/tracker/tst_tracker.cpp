@@ -1,6 +1,5 @@
 #include "models/subjects/money/paymentmatcher.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/unusualvalue.h"
@@ -162,7 +161,8 @@ private Q_SLOTS:
     {
         Tracker tracker = fromTemplate(u"bmi"_s);
         const auto results = [&](const QString &height, QDate from) {
-            if (!Calculator::setFormula(tracker, u"height"_s, height, QLocale::c(), from))
+            if (!Calculator::setFormula(tracker, u"height"_s, height, QLocale::c(), from,
+                                        traitsOf(tracker).heightKey))
                 return QString();
             const Calculator bmi(listOf({tracker}).forId(tracker.id), u"bmi"_s);
             return bmi.valueOf(entryOf(tracker, QDate(2020, 1, 1), {"36"})).value().toString() + u' ' +

@@ -1,6 +1,7 @@
+#include "models/checks/checkedentry.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 
-#include "models/tracker/editing/trackertemplates.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_valuetext {

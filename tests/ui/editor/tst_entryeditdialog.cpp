@@ -1,5 +1,4 @@
 #include "models/entry/fieldtext.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "ui/editor/entryeditdialog.h"
 

@@ -1,4 +1,3 @@
-#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"

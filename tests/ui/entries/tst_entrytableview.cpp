@@ -145,7 +145,7 @@ private Q_SLOTS:
     void showsJournalAsFeed()
     {
         Tracker journal = simple("Journal");
-        journal.declaredSubject = Subject::Journal;
+        journal.declaredSubject = QStringLiteral("journal");
         const QString paragraph = u"A long sentence about the day. "_s.repeated(10);
         for (int number = 0; number < 60; ++number) {
             Entry written = entry(number);

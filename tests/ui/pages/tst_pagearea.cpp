@@ -1,4 +1,3 @@
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"

@@ -1,3 +1,4 @@
+#include "models/subjects/subject.h"
 #include "ui/presentation/theme.h"
 
 #include "models/tracker/tracker.h"
@@ -135,8 +136,8 @@ private Q_SLOTS:
     void everySubjectHasIcon()
     {
         const QColor color(Qt::black);
-        for (int subject = 0; subject <= static_cast<int>(Subject::Car); ++subject) {
-            const QString name = subjectName(static_cast<Subject>(subject));
+        for (const Subject *subject : allSubjects()) {
+            const QString name = subject->traits.name;
             const QImage image = coloredIcon(QStringLiteral("subject-") + name, color).pixmap(48).toImage();
             QVERIFY2(maxContrast(image, Qt::white) >= minTextContrast, qPrintable(name));
         }

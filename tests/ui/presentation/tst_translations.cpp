@@ -1,4 +1,4 @@
-#include "models/statistics/figuretext.h"
+#include "models/figures/periodtext.h"
 #include "tests/support/testing.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/report.h"

@@ -240,7 +240,7 @@ void ColumnLayout::updateWidths()
     int spare = m_table->viewport()->width();
     for (const int column : visualOrder()) {
         const bool isInFeed = column == Column::Note || column == Column::Badge;
-        if (m_columns.isJournal() ? !isInFeed : !isColumnShown(column))
+        if (m_columns.isMainlyNote() ? !isInFeed : !isColumnShown(column))
             continue;
         const int userWidth = m_userWidths.value(column);
         widths[column] = userWidth > 0 ? userWidth : preferredWidth(column);

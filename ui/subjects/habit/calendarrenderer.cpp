@@ -1,6 +1,6 @@
 #include "ui/subjects/habit/calendarrenderer.h"
 
-#include "models/statistics/figuretext.h"
+#include "models/figures/numbertext.h"
 #include "models/tracker/valuetext.h"
 #include "ui/widgets/painting.h"
 
@@ -38,11 +38,12 @@ QString CalendarRenderer::markOf(const HabitDay &habit, const Tracker &tracker, 
 CalendarRenderer::CalendarRenderer(const TrackerStatistics &statistics, const QRectF &rect, const QFont &font,
                                    const QPalette &palette, const QLocale &locale)
     : m_statistics(statistics),
+      m_days(habitDaysOf(statistics)),
       m_font(font),
       m_palette(palette),
       m_locale(locale),
-      m_firstDay(statistics.calendar.period(PeriodUnit::Week, statistics.habitDays.firstKey()).range.from),
-      m_weekCount(m_firstDay.daysTo(statistics.habitDays.lastKey()) / 7 + 1)
+      m_firstDay(statistics.calendar.period(PeriodUnit::Week, m_days.firstKey()).range.from),
+      m_weekCount(m_firstDay.daysTo(m_days.lastKey()) / 7 + 1)
 {
     const qreal line = QFontMetricsF(font).height();
     const qreal weekdayLabelWidth = hasWeeksAsRows() ? 0 : line * 2.4;
@@ -69,9 +70,9 @@ QRectF CalendarRenderer::cellOf(QDate day) const
 
 QDate CalendarRenderer::dayAt(const QPointF &position) const
 {
-    const auto found = std::find_if(m_statistics.habitDays.keyBegin(), m_statistics.habitDays.keyEnd(),
+    const auto found = std::find_if(m_days.keyBegin(), m_days.keyEnd(),
                                     [&](QDate day) { return cellOf(day).contains(position); });
-    return found == m_statistics.habitDays.keyEnd() ? QDate() : *found;
+    return found == m_days.keyEnd() ? QDate() : *found;
 }
 
 QString CalendarRenderer::describe(QDate day, const HabitDay &habit, const Tracker &tracker,
@@ -81,7 +82,7 @@ QString CalendarRenderer::describe(QDate day, const HabitDay &habit, const Track
     const QString openText = tracker.isExcused(day) ? tr("day off") : tr("no entry");
     // In the order of HabitDay::State.
     QStringList states{tr("done"), tr("begun"), tr("missed"), tr("skipped"), openText};
-    if (tracker.isHabitToAvoid()) {
+    if (isHabitToAvoid(tracker)) {
         states[HabitDay::Done] = tr("avoided");
         states[HabitDay::Missed] = tr("not avoided");
     }
@@ -93,7 +94,7 @@ QString CalendarRenderer::describe(QDate day, const HabitDay &habit, const Track
 
 QString CalendarRenderer::dayText(QDate day) const
 {
-    QStringList parts{describe(day, m_statistics.habitDays.value(day), m_statistics.tracker, m_locale)};
+    QStringList parts{describe(day, m_days.value(day), m_statistics.tracker, m_locale)};
     for (const EntryNote &note : m_statistics.notes) {
         if (m_statistics.calendar.dayOf(note.recordedAt) == day)
             parts += note.text;
@@ -119,8 +120,8 @@ void CalendarRenderer::paintHeadings(QPainter &painter) const
     if (hasWeeksAsRows())
         return;
     constexpr int minLabeledDays = 14; // The name of a month needs some columns to its right.
-    for (auto day = m_statistics.habitDays.keyBegin(); day != m_statistics.habitDays.keyEnd(); ++day) {
-        if (day->day() == 1 && day->daysTo(m_statistics.habitDays.lastKey()) > minLabeledDays)
+    for (auto day = m_days.keyBegin(); day != m_days.keyEnd(); ++day) {
+        if (day->day() == 1 && day->daysTo(m_days.lastKey()) > minLabeledDays)
             painter.drawText(QRectF(cellOf(*day).left(), top, line * 4, line), Qt::AlignVCenter,
                              m_locale.standaloneMonthName(day->month(), QLocale::ShortFormat));
     }
@@ -137,7 +138,7 @@ void CalendarRenderer::paint(QPainter &painter) const
     QSet<QDate> notedDays;
     for (const EntryNote &note : m_statistics.notes)
         notedDays += m_statistics.calendar.dayOf(note.recordedAt);
-    for (const auto &[day, habit] : m_statistics.habitDays.asKeyValueRange()) {
+    for (const auto &[day, habit] : m_days.asKeyValueRange()) {
         const QRectF cell = cellOf(day);
         const bool isDone = habit.state == HabitDay::Done;
         const bool isFaint = day > m_statistics.today ||

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/subjects/habit/habitdays.h"
 
 #include <QCoreApplication>
 #include <QFont>
@@ -11,7 +11,7 @@ class QPainter;
 
 namespace daybook {
 
-/// Lays out and paints TrackerStatistics::habitDays as a heat map. The window and the report both use it.
+/// Lays out and paints habitDaysOf() as a heat map. The window and the report both use it.
 ///
 /// Up to six weeks are the rows of a wall calendar. In a longer period, each week is a column.
 class CalendarRenderer
@@ -43,6 +43,7 @@ private:
     void paintHeadings(QPainter &painter) const;
 
     const TrackerStatistics &m_statistics;
+    HabitDays m_days;
     QFont m_font;
     QPalette m_palette;
     QLocale m_locale;

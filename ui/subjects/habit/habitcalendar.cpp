@@ -25,16 +25,23 @@ QSize HabitCalendar::minimumSizeHint() const { return QSize(10, 7) * fontMetrics
 void HabitCalendar::setStatistics(const TrackerStatistics &statistics)
 {
     const bool isSameTracker = std::exchange(m_statistics, statistics).tracker.id == statistics.tracker.id;
-    const bool keepsDay = isSameTracker && statistics.habitDays.contains(m_currentDay);
+    m_days = habitDaysOf(statistics);
+    const bool keepsDay = isSameTracker && m_days.contains(m_currentDay);
     setCurrentDay(keepsDay ? m_currentDay : statistics.today);
+}
+
+QString HabitCalendar::caption() const
+{
+    return isHabitToAvoid(m_statistics.tracker) ? tr("Click a day on which you did not avoid it")
+                                                : tr("Click a day to check it, or right-click to skip it");
 }
 
 void HabitCalendar::setCurrentDay(QDate day)
 {
     update();
-    if (m_statistics.habitDays.isEmpty())
+    if (m_days.isEmpty())
         return;
-    m_currentDay = std::clamp(day, m_statistics.habitDays.firstKey(), m_statistics.habitDays.lastKey());
+    m_currentDay = std::clamp(day, m_days.firstKey(), m_days.lastKey());
     const QString text = createRenderer().dayText(m_currentDay);
     if (text != accessibleDescription() && hasFocus())
         announce(this, text);
@@ -48,13 +55,13 @@ CalendarRenderer HabitCalendar::createRenderer() const
 
 QDate HabitCalendar::dayAt(const QPointF &position) const
 {
-    return m_statistics.habitDays.isEmpty() ? QDate() : createRenderer().dayAt(position);
+    return m_days.isEmpty() ? QDate() : createRenderer().dayAt(position);
 }
 
 void HabitCalendar::toggleCheck()
 {
     if (m_currentDay <= m_statistics.today)
-        Q_EMIT checkRequested(m_currentDay, !m_statistics.habitDays.value(m_currentDay).isChecked);
+        Q_EMIT checkRequested(m_currentDay, !m_days.value(m_currentDay).isChecked);
 }
 
 void HabitCalendar::toggleSkip()
@@ -64,7 +71,7 @@ void HabitCalendar::toggleSkip()
 
 void HabitCalendar::paintEvent(QPaintEvent *)
 {
-    if (m_statistics.habitDays.isEmpty())
+    if (m_days.isEmpty())
         return;
     QPainter painter(this);
     const CalendarRenderer renderer = createRenderer();
@@ -77,7 +84,7 @@ void HabitCalendar::paintEvent(QPaintEvent *)
 
 void HabitCalendar::keyPressEvent(QKeyEvent *event)
 {
-    if (m_statistics.habitDays.isEmpty() || event->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier))
+    if (m_days.isEmpty() || event->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier))
         return QWidget::keyPressEvent(event);
     const int right = createRenderer().hasWeeksAsRows() ? 1 : 7;
     const int down = 7 / right;
@@ -86,7 +93,7 @@ void HabitCalendar::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Right: return setCurrentDay(m_currentDay.addDays(right));
     case Qt::Key_Up: return setCurrentDay(m_currentDay.addDays(-down));
     case Qt::Key_Down: return setCurrentDay(m_currentDay.addDays(down));
-    case Qt::Key_Home: return setCurrentDay(m_statistics.habitDays.firstKey());
+    case Qt::Key_Home: return setCurrentDay(m_days.firstKey());
     case Qt::Key_End: return setCurrentDay(m_statistics.today);
     case Qt::Key_Return:
     case Qt::Key_Enter:
@@ -126,11 +133,11 @@ void HabitCalendar::mouseDoubleClickEvent(QMouseEvent *event) { event->accept();
 void HabitCalendar::contextMenuEvent(QContextMenuEvent *event)
 {
     const bool isMouse = event->reason() == QContextMenuEvent::Mouse;
-    if (m_statistics.habitDays.isEmpty() || (isMouse && dayAt(event->pos()).isNull()))
+    if (m_days.isEmpty() || (isMouse && dayAt(event->pos()).isNull()))
         return;
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    const bool isChecked = m_statistics.habitDays.value(m_currentDay).isChecked;
+    const bool isChecked = m_days.value(m_currentDay).isChecked;
     menu->addAction(isChecked ? tr("Un&check") : tr("&Check"), this, &HabitCalendar::toggleCheck)
         ->setEnabled(m_currentDay <= m_statistics.today);
     const bool isSkipped = m_statistics.tracker.skippedDays.contains(m_currentDay);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/subjects/habit/habitdays.h"
 
 #include <QWidget>
 
@@ -21,6 +21,7 @@ public:
 
     /// Replaces the data. The widget is empty unless \p statistics has habit days.
     void setStatistics(const TrackerStatistics &statistics);
+    QString caption() const; ///< explains the clicks; needs habit days
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
@@ -45,6 +46,7 @@ private:
     void toggleSkip();
 
     TrackerStatistics m_statistics;
+    HabitDays m_days;
     QDate m_currentDay;
 };
 

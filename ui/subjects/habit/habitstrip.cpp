@@ -102,7 +102,7 @@ HabitStrip::HabitStrip(QWidget *parent) : QWidget(parent)
     }
 }
 
-void HabitStrip::setDays(const Tracker &tracker, const QMap<QDate, HabitDay> &days)
+void HabitStrip::setDays(const Tracker &tracker, const HabitDays &days)
 {
     const QList<QDate> dates = days.keys();
     for (qsizetype i = 0; i < m_buttons.size(); ++i)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/subjects/habit/habitdays.h"
 
 #include <QWidget>
 
@@ -18,7 +18,7 @@ public:
     explicit HabitStrip(QWidget *parent = nullptr);
 
     /// \p days has seven elements, or none while it is being loaded.
-    void setDays(const Tracker &tracker, const QMap<QDate, HabitDay> &days);
+    void setDays(const Tracker &tracker, const HabitDays &days);
     QWidget *todayButton() const;
 
 Q_SIGNALS:

@@ -1,6 +1,7 @@
 #include "ui/subjects/medication/dosetable.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/subjects/medication/medication.h"
 
 #include <QHeaderView>
 
@@ -26,7 +27,8 @@ DoseTable::DoseTable(QWidget *parent) : QTableWidget(parent)
 void DoseTable::setStatistics(const TrackerStatistics &statistics)
 {
     setRowCount(0);
-    if (!statistics.doses)
+    const std::optional<Doses> found = dosesOf(statistics);
+    if (!found)
         return;
     const int dayStartHour = statistics.calendar.dayStartHour();
     const QList<QTime> times = statistics.tracker.reminder.value_or(Reminder()).times;
@@ -38,14 +40,13 @@ void DoseTable::setStatistics(const TrackerStatistics &statistics)
     setHorizontalHeaderLabels(headings);
 
     // Omit the days before the first dose or time.
-    QDate firstDay = statistics.doseDays.to;
-    if (!statistics.doses->times.isEmpty())
-        firstDay = statistics.doses->times.first().day;
-    if (!statistics.doses->others.isEmpty())
-        firstDay = std::min(firstDay, statistics.doses->others.first().day(dayStartHour));
-    for (QDate day = statistics.doseDays.to; day >= std::max(firstDay, statistics.doseDays.from);
-         day = day.addDays(-1)) {
-        const Settlement doses = statistics.doses->onDay(day, dayStartHour);
+    QDate firstDay = found->days.to;
+    if (!found->settlement.times.isEmpty())
+        firstDay = found->settlement.times.first().day;
+    if (!found->settlement.others.isEmpty())
+        firstDay = std::min(firstDay, found->settlement.others.first().day(dayStartHour));
+    for (QDate day = found->days.to; day >= std::max(firstDay, found->days.from); day = day.addDays(-1)) {
+        const Settlement doses = found->settlement.onDay(day, dayStartHour);
         QStringList texts(headings.size());
         texts.first() = dayText(day, statistics.today, locale());
         const QString openText = day == statistics.today ? tr("Not yet") : tr("No entry");

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Shows TrackerStatistics::doses with a row for each day, and each dose under the time that it settles.
+/// Shows the Doses of a medication with a row for each day, and each dose under the time that it settles.
 class DoseTable final : public QTableWidget
 {
     Q_OBJECT

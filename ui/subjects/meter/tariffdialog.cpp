@@ -1,5 +1,6 @@
 #include "ui/subjects/meter/tariffdialog.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/widgetutils.h"
@@ -164,7 +165,7 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
 
 bool TariffDialog::mayBeBilledInEnergy() const
 {
-    return m_tracker.subject() != Subject::Water &&
+    return traitsOf(m_tracker).name != u"water" &&
            std::ranges::any_of(m_meters, [](const TrackerField &meter) {
                return dimensionOf(meter.unit) == Dimension::Volume;
            });

@@ -1,6 +1,5 @@
 #include "models/subjects/money/cumulativespending.h"
 
-#include "models/tracker/editing/trackertemplates.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"

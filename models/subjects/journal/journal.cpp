@@ -1,0 +1,42 @@
+#include "models/subjects/mood/mood.h"
+#include "models/subjects/subject.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Notes by day, each with an optional mood.
+class JournalSubject final : public Subject
+{
+    Q_DECLARE_TR_FUNCTIONS(JournalSubject)
+
+public:
+    JournalSubject() : Subject({.name = u"journal"_s, .isMainlyNote = true}) {}
+
+    QList<TrackerTemplate> templates(const QLocale &) const override
+    {
+        return {createTemplate(DailyLife, tr("Notes by day"), 9,
+                               {.name = tr("Journal"), .fields = {moodField()}})};
+    }
+
+    QList<SetupQuestion> questions(const SetupEditor &setup) const override
+    {
+        return {setup.reminderQuestion()};
+    }
+
+    EntryStyle entryStyle(const Tracker &) const override { return {.hasTrend = false, .hasTarget = false}; }
+
+    SummaryText describe(const Tracker &tracker, const TrackerSummary &summary,
+                         const QLocale &locale) const override
+    {
+        return summary.latest ? lastEntrySummary(summary, locale) : summaryOfKind(tracker, summary, locale);
+    }
+};
+
+} // namespace
+
+std::unique_ptr<Subject> createJournal() { return std::make_unique<JournalSubject>(); }
+
+} // namespace daybook
