@@ -2,7 +2,6 @@
 
 #include "app/profile/conversion.h"
 #include "app/profile/restore.h"
-#include "models/store/daybookschema.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/widgets/progressdialog.h"

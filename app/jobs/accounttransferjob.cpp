@@ -2,7 +2,6 @@
 
 #include "app/profile/accountregistry.h"
 #include "models/export/exporter.h"
-#include "models/store/daybookschema.h"
 #include "sync/internal/logging.h"
 
 namespace daybook {

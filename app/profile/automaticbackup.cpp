@@ -1,6 +1,5 @@
 #include "app/profile/automaticbackup.h"
 
-#include "models/store/daybookschema.h"
 #include "sync/internal/filesystem.h"
 
 #include <DaybookSync/Backup>

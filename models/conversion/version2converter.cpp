@@ -61,11 +61,6 @@ const Collection &Version2Converter::layout()
     return collection;
 }
 
-bool Version2Converter::isDefinition(const QString &collection)
-{
-    return collection == "trackers"_L1 || collection == "tracker_settings"_L1;
-}
-
 Version2Converter::Version2Converter(QList<CarriedRecord> definitions) : m_definitions(std::move(definitions))
 {
     for (const CarriedRecord &record : std::as_const(m_definitions)) {

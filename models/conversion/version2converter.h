@@ -17,8 +17,6 @@ class Version2Converter
 public:
     /// Returns the descriptor with which decodeFields() reads any old record.
     static const Collection &layout();
-    /// Returns true if the records of \p collection belong in the constructor's list.
-    static bool isDefinition(const QString &collection);
 
     explicit Version2Converter(QList<CarriedRecord> definitions);
 

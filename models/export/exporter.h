@@ -13,8 +13,6 @@
 
 namespace daybook {
 
-class AccountId;
-
 /// Specifies how an export treats an existing file.
 enum class ExistingFile {
     Fail,    ///< keep the file and report an error

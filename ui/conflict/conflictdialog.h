@@ -28,7 +28,6 @@ public:
                             QWidget *parent = nullptr);
     ~ConflictDialog() override;
 
-    const RecordId &entryId() const { return m_conflict.id; }
     /// Updates the versions and keeps the user's selection. If \p conflict is empty or belongs to another
     /// record, the conflict counts as resolved and the controls are disabled.
     void setConflict(const std::optional<RecordConflict> &conflict);

@@ -4,7 +4,6 @@
 #include "sync/internal/text.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/iconlabel.h"
-#include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/availableactions.h"
 #include "ui/details/attemptproxymodel.h"

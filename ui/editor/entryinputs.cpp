@@ -8,7 +8,6 @@
 #include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"

@@ -149,7 +149,6 @@ void BannerArea::setCurrentPage(const Destination &destination)
 {
     m_destination = destination;
     updateReminderBanner();
-    m_isProblemPageOpen = destination.page == Destination::Page::NotSynced;
     updateProblemBanner();
 }
 
@@ -197,7 +196,7 @@ void BannerArea::updateProblemBanner()
     if (conflicts > 0)
         sentences << tr("%Ln change(s) conflict with another device.", nullptr, conflicts);
     m_problemLabel->setText(sentences.join(u' '));
-    m_problemBanner->setHidden(sentences.isEmpty() || m_isProblemPageOpen);
+    m_problemBanner->setHidden(sentences.isEmpty() || m_destination.page == Destination::Page::NotSynced);
 }
 
 } // namespace daybook

@@ -73,7 +73,6 @@ private:
     const AccountState &m_state;
     Destination m_destination;
     RecordCounts m_counts;
-    bool m_isProblemPageOpen = false;
 };
 
 } // namespace daybook
