@@ -138,6 +138,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
   widgets/choicebuttons.cpp widgets/choicebuttons.h
+  widgets/controls.cpp widgets/controls.h
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/pagelayout.cpp widgets/pagelayout.h

@@ -1,7 +1,7 @@
 #include "ui/account/addcomputerdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <DaybookSync/ServerAddress>
@@ -23,8 +23,7 @@ using namespace Qt::StringLiterals;
 AddComputerDialog::AddComputerDialog(const Invitation &link, QWidget *parent) : QDialog(parent)
 {
     setWindowTitle(tr("Add Computer"));
-    QLabel *instructions = createWrappingLabel();
-    instructions->setText(
+    QLabel *instructions = createWrappingLabel(
         tr("On the other computer, choose Account > Sign In, paste this link, and enter your "
            "password. The link contains no password, so you can send it by email."));
     auto *linkEdit = new QPlainTextEdit(link.link());

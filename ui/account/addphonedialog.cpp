@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <DaybookSync/ServerAddress>
@@ -98,9 +98,9 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
 
 QWidget *AddPhoneDialog::createChoicePage()
 {
-    QLabel *introduction = createWrappingLabel();
-    introduction->setText(tr("A phone adds entries in its browser, also offline. It needs an HTTPS address "
-                             "of the server that it trusts."));
+    QLabel *introduction =
+        createWrappingLabel(tr("A phone adds entries in its browser, also offline. It needs an HTTPS address "
+                               "of the server that it trusts."));
     m_nameEdit->setObjectName(u"nameEdit"_s);
     m_allTrackersBox->setObjectName(u"allTrackersCheckBox"_s);
     m_allTrackersBox->setChecked(true);
@@ -127,11 +127,9 @@ QWidget *AddPhoneDialog::createChoicePage()
     form->addRow(m_trackerList);
     m_canReadBox->setObjectName(u"canReadCheckBox"_s);
     form->addRow(m_canReadBox);
-    QLabel *readHint = createWrappingLabel();
-    readHint->setText(tr("The phone can then read the last entry, today’s entries and the labels of these "
-                         "trackers, from all devices. It can never read notes."));
-    readHint->setForegroundRole(QPalette::PlaceholderText);
-    form->addRow(readHint);
+    form->addRow(
+        createHintLabel(tr("The phone can then read the last entry, today’s entries and the labels of these "
+                           "trackers, from all devices. It can never read notes.")));
     return page;
 }
 

@@ -1,7 +1,7 @@
 #include "ui/account/changepassworddialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QDialogButtonBox>
@@ -26,9 +26,7 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
         auto *edit = new QLineEdit;
         edit->setObjectName(QLatin1StringView(name));
         edit->setEchoMode(QLineEdit::Password);
-        auto *label = new QLabel(text);
-        label->setBuddy(edit);
-        grid->addWidget(label, row, 0);
+        grid->addWidget(createBuddyLabel(text, edit), row, 0);
         grid->addWidget(edit, row, 1);
         connect(edit, &QLineEdit::textEdited, m_message, &InlineMessage::clear);
         return edit;
@@ -37,10 +35,9 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
     m_newEdit = addField(2, tr("&New password:"), "newPasswordEdit");
     m_confirmationEdit = addField(4, tr("Con&firm password:"), "confirmationEdit");
 
-    QLabel *hint = createWrappingLabel();
-    hint->setText(tr("Your other devices will be signed out. They keep their unsynced changes until you sign "
-                     "in again. Read-only API tokens from other devices will be revoked."));
-    hint->setForegroundRole(QPalette::PlaceholderText);
+    QLabel *hint = createHintLabel(
+        tr("Your other devices will be signed out. They keep their unsynced changes until you sign "
+           "in again. Read-only API tokens from other devices will be revoked."));
     grid->addWidget(hint, 6, 0, 1, 2);
     m_revocationNotice->setObjectName(u"revocationNotice"_s);
     grid->addWidget(m_revocationNotice, 7, 0, 1, 2);

@@ -3,7 +3,7 @@
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/treerows.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 
 #include <DaybookSync/Revocation>
 
@@ -75,25 +75,20 @@ CredentialsDialog::CredentialsDialog(const Clock &clock, QWidget *parent)
     m_tokenList->setAccessibleName(tr("API tokens"));
     m_tokenList->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     m_tokenList->header()->setSectionResizeMode(2, QHeaderView::Stretch);
-    auto *deviceLabel = new QLabel(tr("&Devices:"));
-    deviceLabel->setBuddy(m_deviceList);
-    auto *tokenLabel = new QLabel(tr("API &tokens:"));
-    tokenLabel->setBuddy(m_tokenList);
-    QLabel *tokenHint = createWrappingLabel();
-    tokenHint->setText(tr("With an API token, a sensor or a script can add or read entries without your "
-                          "password."));
-    tokenHint->setForegroundRole(QPalette::PlaceholderText);
+    QLabel *tokenHint =
+        createHintLabel(tr("With an API token, a sensor or a script can add or read entries without your "
+                           "password."));
     m_progressBar->setRange(0, 0);
     m_progressBar->setTextVisible(false);
     m_progressBar->setAccessibleName(tr("Waiting for the server"));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
 
     auto *grid = new QGridLayout(this);
-    grid->addWidget(deviceLabel, 0, 0);
+    grid->addWidget(createBuddyLabel(tr("&Devices:"), m_deviceList), 0, 0);
     grid->addWidget(m_deviceList, 1, 0);
     grid->addWidget(m_signOutButton, 1, 1, Qt::AlignTop);
     grid->setRowMinimumHeight(2, fontMetrics().height() / 2);
-    grid->addWidget(tokenLabel, 3, 0);
+    grid->addWidget(createBuddyLabel(tr("API &tokens:"), m_tokenList), 3, 0);
     grid->addWidget(m_tokenList, 4, 0);
     auto *tokenButtons = new QVBoxLayout;
     grid->addLayout(tokenButtons, 4, 1);

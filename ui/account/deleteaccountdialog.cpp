@@ -1,8 +1,8 @@
 #include "ui/account/deleteaccountdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/account/formutils.h"
+#include "ui/widgets/controls.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -22,8 +22,7 @@ DeleteAccountDialog::DeleteAccountDialog(const Account &account, QWidget *parent
     setWindowTitle(tr("Delete Account"));
     setMinimumWidth(fontMetrics().averageCharWidth() * 72);
     auto *grid = new QGridLayout(this);
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(
+    QLabel *explanation = createWrappingLabel(
         tr("This permanently deletes the account “%1” and all of its entries from %2. It cannot be undone.")
             .arg(account.username, account.serverOrigin) +
         "\n\n"_L1 +
@@ -33,9 +32,7 @@ DeleteAccountDialog::DeleteAccountDialog(const Account &account, QWidget *parent
 
     m_passwordEdit->setObjectName(u"passwordEdit"_s);
     m_passwordEdit->setEchoMode(QLineEdit::Password);
-    auto *label = new QLabel(tr("&Password:"));
-    label->setBuddy(m_passwordEdit);
-    grid->addWidget(label, 1, 0);
+    grid->addWidget(createBuddyLabel(tr("&Password:"), m_passwordEdit), 1, 0);
     grid->addWidget(m_passwordEdit, 1, 1);
     grid->setRowStretch(3, 1);
 

@@ -1,6 +1,7 @@
 #include "ui/account/newtokendialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
+#include "ui/widgets/controls.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -22,8 +23,6 @@ NewTokenDialog::NewTokenDialog(QWidget *parent)
     setWindowTitle(tr("New API Token"));
     m_nameEdit->setObjectName(u"nameEdit"_s);
     m_nameEdit->setPlaceholderText(tr("For example, Bathroom scale"));
-    auto *nameLabel = new QLabel(tr("&Name:"));
-    nameLabel->setBuddy(m_nameEdit);
     m_addOnlyButton->setChecked(true);
     auto *readOnlyButton =
         new QRadioButton(tr("&Read-only: can read all of your data, but cannot change it"));
@@ -33,7 +32,7 @@ NewTokenDialog::NewTokenDialog(QWidget *parent)
     m_submitButton->setObjectName(u"createButton"_s);
 
     auto *grid = new QGridLayout(this);
-    grid->addWidget(nameLabel, 0, 0);
+    grid->addWidget(createBuddyLabel(tr("&Name:"), m_nameEdit), 0, 0);
     grid->addWidget(m_nameEdit, 0, 1);
     grid->addWidget(new QLabel(tr("Access:")), 2, 0);
     grid->addWidget(m_addOnlyButton, 2, 1);

@@ -1,7 +1,7 @@
 #include "ui/account/tokensecretdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QClipboard>
@@ -24,10 +24,10 @@ TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &co
 {
     setWindowTitle(tr("API Token Created"));
     const QFont fixedFont = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-    QLabel *warning = createWrappingLabel();
-    warning->setText(tr("Copy the token “%1” now, because it cannot be shown again. Keep it as secret as a "
-                        "password.")
-                         .arg(token.credential.name));
+    QLabel *warning = createWrappingLabel(
+        tr("Copy the token “%1” now, because it cannot be shown again. Keep it as secret as a "
+           "password.")
+            .arg(token.credential.name));
     auto *secretEdit = new QLineEdit(token.secret);
     secretEdit->setObjectName(u"secretEdit"_s);
     secretEdit->setAccessibleName(tr("API token"));

@@ -4,9 +4,9 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/placeholderlabel.h"
 #include "sync/internal/widgets/savefiledialog.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/backup/restoremodel.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QCheckBox>
@@ -111,8 +111,6 @@ RestoreDialog::RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent)
 
 void RestoreDialog::setupUi()
 {
-    auto *label = new QLabel(tr("&Backup to restore:"));
-    label->setBuddy(m_sources);
     m_sources->setAccessibleName(tr("Backups and snapshots"));
     new PlaceholderLabel(tr("There are no snapshots yet."), m_sources);
     // Otherwise the list makes its first row current on focus, but does not highlight it.
@@ -139,7 +137,7 @@ void RestoreDialog::setupUi()
     buttons->addButton(m_closeButton, QDialogButtonBox::RejectRole);
 
     auto *layout = new QVBoxLayout(this);
-    layout->addWidget(label);
+    layout->addWidget(createBuddyLabel(tr("&Backup to restore:"), m_sources));
     layout->addWidget(m_sources, 1);
     layout->addWidget(m_chooseButton, 0, Qt::AlignLeading);
     layout->addWidget(m_message);

@@ -4,12 +4,12 @@
 #include "sync/internal/text.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/iconlabel.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/availableactions.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/details/attemptreport.h"
 #include "ui/details/historyview.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/wrappingtreeview.h"
 
 #include <DaybookSync/SyncBadge>
@@ -66,10 +66,10 @@ struct SyncDetailsPanel::Private
 
     AttemptModel attemptModel;
     AttemptProxyModel proxyModel;
-    QLabel *placeholderLabel = createWrappingLabel();
+    QLabel *placeholderLabel = createHintLabel();
     QWidget *page = new QWidget;
     QLabel *headlineLabel = createWrappingLabel();
-    QLabel *timeLabel = createWrappingLabel();
+    QLabel *timeLabel = createHintLabel();
     QLabel *fieldsLabel = createWrappingLabel();
     IconLabel *stateIcon = new IconLabel;
     QLabel *stateLabel = createWrappingLabel();
@@ -91,7 +91,7 @@ struct SyncDetailsPanel::Private
         createIconButton("copy"_L1, tr("Copy Details"),
                          tr("Copy IDs, times and error codes, without the contents of the entry"));
     WrappingTreeView *attemptView = new WrappingTreeView;
-    QLabel *noOperationsLabel = createWrappingLabel();
+    QLabel *noOperationsLabel = createHintLabel(tr("No sync history on this device"));
     HistoryView *historyView;
     QTabBar *tabBar = new QTabBar;
     QStackedWidget *stack = new QStackedWidget;
@@ -132,10 +132,6 @@ void SyncDetailsPanel::Private::setupUi()
     QFont boldFont = headlineLabel->font();
     boldFont.setBold(true);
     headlineLabel->setFont(boldFont);
-    timeLabel->setForegroundRole(QPalette::PlaceholderText);
-    noOperationsLabel->setForegroundRole(QPalette::PlaceholderText);
-    noOperationsLabel->setText(tr("No sync history on this device"));
-    placeholderLabel->setForegroundRole(QPalette::PlaceholderText);
     placeholderLabel->setAlignment(Qt::AlignCenter);
     placeholderLabel->setMargin(q->fontMetrics().height());
 

@@ -9,6 +9,7 @@
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
 #include "ui/widgets/activationguard.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/prompts.h"
 #include "ui/widgets/screenfitter.h"
 
@@ -95,9 +96,7 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     row->setContentsMargins({});
     for (const auto &[text, edit] : QList<std::pair<QString, QLineEdit *>>{
              {tr("&From:"), m_from}, {tr("&Time:"), m_time}, {tr("&Label:"), m_label}}) {
-        auto *label = new QLabel(text);
-        label->setBuddy(edit);
-        row->addWidget(label);
+        row->addWidget(createBuddyLabel(text, edit));
         row->addWidget(edit, edit == m_label ? 1 : 0);
         edit->installEventFilter(this);
     }

@@ -1,7 +1,6 @@
 #include "ui/entries/entryactions.h"
 
 #include "models/export/formats/spreadsheetformatter.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entrylookup.h"
@@ -13,6 +12,7 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/unitcorrectiondialog.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/prompts.h"
 
 #include <QAction>
@@ -113,9 +113,7 @@ QLineEdit *EntryActions::askForText(const TextPrompt &prompt,
     edit->selectAll();
     edit->setMinimumWidth(edit->fontMetrics().averageCharWidth() * 50);
     auto *label = new QLabel(prompt.label);
-    QLabel *hint = createWrappingLabel();
-    hint->setText(prompt.hint);
-    hint->setForegroundRole(QPalette::PlaceholderText);
+    QLabel *hint = createHintLabel(prompt.hint);
     for (QWidget *widget : QWidgetList{label, edit, hint})
         dialog->addWidget(widget);
     if (prompt.details)

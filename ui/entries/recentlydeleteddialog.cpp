@@ -2,7 +2,7 @@
 
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/placeholderlabel.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -41,8 +41,7 @@ RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
       m_message(new InlineMessage)
 {
     setWindowTitle(tr("Recently Deleted"));
-    QLabel *hint = createWrappingLabel();
-    hint->setText(tr("Deleted entries are kept on this device for 30 days."));
+    QLabel *hint = createWrappingLabel(tr("Deleted entries are kept on this device for 30 days."));
     m_filter->setAccessibleName(tr("Tracker"));
     m_filter->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_filter->setMinimumContentsLength(16);

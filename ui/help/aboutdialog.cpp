@@ -1,8 +1,8 @@
 #include "ui/help/aboutdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QClipboard>
@@ -46,8 +46,8 @@ QLayout *createAboutHeader()
     icon->setPixmap(applicationIcon().pixmap(64));
     auto *title = new QLabel(AboutDialog::tr("Daybook %1").arg(QLatin1StringView(DAYBOOK_VERSION)));
     title->setFont(scaledFont(title->font(), 1.6, QFont::Bold));
-    QLabel *description = createWrappingLabel();
-    description->setText(AboutDialog::tr("Track measurements and expenses, online or offline."));
+    QLabel *description =
+        createWrappingLabel(AboutDialog::tr("Track measurements and expenses, online or offline."));
 
     auto *header = new QGridLayout;
     header->setContentsMargins(6, 6, 6, 10);
@@ -68,8 +68,7 @@ QWidget *createAboutPage(const QString &dataFolder)
     form->setContentsMargins(14, 14, 14, 14);
     form->setSpacing(10);
     const auto addRow = [form](const QString &label, const QString &text) {
-        QLabel *value = createWrappingLabel();
-        value->setText(text);
+        QLabel *value = createWrappingLabel(text);
         form->addRow(new QLabel(label), value);
         qobject_cast<QLabel *>(form->labelForField(value))->setForegroundRole(QPalette::PlaceholderText);
     };

@@ -2,6 +2,7 @@
 
 #include "models/import/parsers/textencoding.h"
 #include "ui/importexport/columnroleheader.h"
+#include "ui/widgets/controls.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -90,11 +91,9 @@ QComboBox *CsvMappingView::addComboBox(const QString &label, const QString &opti
     comboBox->setPlaceholderText(tr("Automatic"));
     for (const auto &[text, value] : items)
         comboBox->addItem(text, value);
-    auto *caption = new QLabel(label);
-    caption->setBuddy(comboBox);
     const auto position = static_cast<int>(m_comboBoxes.size());
     const int column = position % comboBoxesPerRow * 2;
-    m_grid->addWidget(caption, position / comboBoxesPerRow, column, Qt::AlignRight);
+    m_grid->addWidget(createBuddyLabel(label, comboBox), position / comboBoxesPerRow, column, Qt::AlignRight);
     m_grid->addWidget(comboBox, position / comboBoxesPerRow, column + 1);
     m_grid->setColumnStretch(column + 1, 1);
     connect(comboBox, &QComboBox::activated, this, [this, comboBox, option] {

@@ -1,7 +1,7 @@
 #include "ui/importexport/exportscopedialog.h"
 
 #include "models/tracker/trackerlist.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -28,9 +28,7 @@ ExportScopeDialog::ExportScopeDialog(const ExportScope &view, const QList<Record
         auto *button = new QRadioButton(text);
         button->setObjectName(objectName);
         button->setAccessibleDescription(description);
-        QLabel *label = createWrappingLabel();
-        label->setText(description);
-        label->setForegroundRole(QPalette::PlaceholderText);
+        QLabel *label = createHintLabel(description);
         label->setContentsMargins(indent, 0, 0, fontMetrics().height() / 3);
         column->addWidget(button);
         column->addWidget(label);

@@ -2,12 +2,12 @@
 
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/importexport/csvmappingview.h"
 #include "ui/importexport/fieldmappingview.h"
 #include "ui/importexport/importresultview.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/controls.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -171,10 +171,8 @@ void ImportDialog::setupUi()
     m_closeButton->setAutoDefault(false);
     m_copyButton->setAutoDefault(false);
 
-    auto *caption = new QLabel(tr("Import i&nto:"));
-    caption->setBuddy(m_destinations);
     auto *destination = new QHBoxLayout;
-    destination->addWidget(caption);
+    destination->addWidget(createBuddyLabel(tr("Import i&nto:"), m_destinations));
     destination->addWidget(m_destinations, 2);
     destination->addWidget(m_destinationHint, 3);
     auto *checkBoxes = new QHBoxLayout;

@@ -1,8 +1,8 @@
 #include "ui/mainwindow/bannerarea.h"
 
 #include "sync/internal/widgets/accessibility.h"
+#include "ui/widgets/controls.h"
 
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"
@@ -123,8 +123,7 @@ Banner *BannerArea::addBanner(const char *name, const char *icon, QLabel *label,
 Banner *BannerArea::addActionBanner(const char *name, const char *icon, const QString &text,
                                     const QString &buttonText, QAction *action)
 {
-    QLabel *label = createWrappingLabel();
-    label->setText(text);
+    QLabel *label = createWrappingLabel(text);
     auto *button = new QPushButton(buttonText);
     button->setObjectName(QLatin1StringView(name) + u"Button"_s);
     connect(button, &QPushButton::clicked, action, &QAction::trigger);

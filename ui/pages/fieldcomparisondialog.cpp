@@ -1,10 +1,10 @@
 #include "ui/pages/fieldcomparisondialog.h"
 
 #include "sync/internal/widgets/accessibility.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/chart/fieldcomparisonrenderer.h"
 #include "ui/pages/periodselector.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 #include "ui/widgets/screenfitter.h"
 
@@ -96,9 +96,7 @@ FieldComparisonDialog::FieldComparisonDialog(const Clock &clock, const AccountSt
     buttons->addButton(m_reportButton, QDialogButtonBox::ActionRole);
     auto *choices = new QHBoxLayout;
     for (const auto &[text, box] : {std::pair(tr("C&ompare:"), m_first), std::pair(tr("&With:"), m_second)}) {
-        auto *label = new QLabel(text);
-        label->setBuddy(box);
-        choices->addWidget(label);
+        choices->addWidget(createBuddyLabel(text, box));
         choices->addWidget(box, 1);
     }
     choices->addWidget(m_day);

@@ -1,8 +1,8 @@
 #include "ui/pages/unlikelyentriesdialog.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/unitcorrectiondialog.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QLabel>
@@ -19,8 +19,6 @@ UnlikelyEntriesDialog::UnlikelyEntriesDialog(const Tracker &tracker, const QList
       m_entries(entries),
       m_list(new QTreeWidget)
 {
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(tr("Select entries, and correct them or keep them as they are."));
     m_list->setObjectName(u"unlikelyEntryList"_s);
     m_list->setAccessibleName(windowTitle());
     m_list->setHeaderLabels({tr("Time"), tr("Description")});
@@ -36,7 +34,7 @@ UnlikelyEntriesDialog::UnlikelyEntriesDialog(const Tracker &tracker, const QList
     }
     m_list->resizeColumnToContents(0);
     m_list->setColumnWidth(0, m_list->columnWidth(0) + fontMetrics().height());
-    addWidget(explanation);
+    addWidget(createWrappingLabel(tr("Select entries, and correct them or keep them as they are.")));
     addWidget(m_list, 1);
     auto *editButton = new QPushButton(tr("C&orrect…"), this);
     editButton->setObjectName(u"correctEntryButton"_s);

@@ -3,8 +3,8 @@
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/today/tilelayout.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>
@@ -40,9 +40,8 @@ namespace {
 
 QLabel *createCaption(const QString &name)
 {
-    QLabel *label = createWrappingLabel();
+    QLabel *label = createHintLabel();
     label->setObjectName(name);
-    label->setForegroundRole(QPalette::PlaceholderText);
     label->setTextInteractionFlags(Qt::NoTextInteraction);
     return label;
 }

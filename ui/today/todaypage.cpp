@@ -1,11 +1,11 @@
 #include "ui/today/todaypage.h"
 
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/presentation/errortext.h"
 #include "ui/today/tilelayout.h"
 #include "ui/today/trackercard.h"
 #include "ui/today/welcomepage.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>
@@ -54,7 +54,7 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
       m_cardLayout(new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 22)),
       m_tabAnchor(new QWidget(m_cardPage)),
       m_dateLabel(new QLabel),
-      m_moreLabel(createWrappingLabel())
+      m_moreLabel(createHintLabel())
 {
     setObjectName(u"todayPage"_s);
     m_tabAnchor->setFocusPolicy(Qt::TabFocus);
@@ -66,7 +66,6 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
 
     auto *title = new QLabel(tr("Today"));
     title->setFont(scaledFont(font(), 1.6, QFont::Bold));
-    m_moreLabel->setForegroundRole(QPalette::PlaceholderText);
     auto *cardColumn = new QVBoxLayout(m_cardPage);
     cardColumn->setContentsMargins(0, 0, 0, 0);
     cardColumn->setSpacing(14);

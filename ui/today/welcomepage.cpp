@@ -3,10 +3,10 @@
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/iconlabel.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/presentation/theme.h"
 #include "ui/today/tilelayout.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadge>
@@ -50,10 +50,8 @@ TemplateButton::TemplateButton(const TrackerTemplate &trackerTemplate, QWidget *
     QLabel *name = createElidedLabel({}, QPalette::WindowText);
     name->setFont(scaledFont(font(), 1, QFont::Bold));
     name->setText(trackerTemplate.tracker.name);
-    QLabel *description = createWrappingLabel();
-    description->setForegroundRole(QPalette::PlaceholderText);
+    QLabel *description = createHintLabel(trackerTemplate.description);
     description->setAlignment(Qt::AlignTop);
-    description->setText(trackerTemplate.description);
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(12, 8, 8, 8);
     grid->setHorizontalSpacing(8);
@@ -88,9 +86,8 @@ WelcomePage::WelcomePage(QWidget *parent)
       m_text(createWrappingLabel()),
       m_choices(new QWidget)
 {
-    QLabel *title = createWrappingLabel();
+    QLabel *title = createWrappingLabel(tr("Welcome to Daybook"));
     title->setFont(scaledFont(font(), 1.6, QFont::Bold));
-    title->setText(tr("Welcome to Daybook"));
     m_text->setObjectName(u"welcomeText"_s);
 
     auto *choices = new QVBoxLayout(m_choices);

@@ -1,6 +1,6 @@
 #include "ui/trackers/currencydialog.h"
 
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 
 #include <QComboBox>
 #include <QLabel>
@@ -34,10 +34,10 @@ CurrencyDialog::CurrencyDialog(const Tracker &tracker, QWidget *parent)
     : TrackerDialog(tr("Choose Currency"), tr("&Save"), parent)
 {
     const QString symbol = ambiguousSymbol(tracker);
-    QLabel *question = createWrappingLabel();
-    question->setText(tr("Which currency is “%1”? The answer applies to all entries and settings of “%2”. No "
-                         "amount changes.")
-                          .arg(symbol, tracker.title()));
+    QLabel *question = createWrappingLabel(
+        tr("Which currency is “%1”? The answer applies to all entries and settings of “%2”. No "
+           "amount changes.")
+            .arg(symbol, tracker.title()));
     auto *codes = new QComboBox;
     codes->setObjectName(u"currencyComboBox"_s);
     codes->setAccessibleName(tr("Currency"));

@@ -1,7 +1,7 @@
 #include "ui/trackers/mappingeditor.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QComboBox>
@@ -64,8 +64,7 @@ void MappingEditor::setMappings(const QList<TrackerMapping> &mappings)
     if (hasMoney)
         addSignRow(mappings.first().target);
     if (std::ranges::any_of(mappings, &TrackerMapping::isAmbiguous)) {
-        QLabel *note = createWrappingLabel();
-        note->setText(tr("The fields differ. Check where each value goes."));
+        QLabel *note = createWrappingLabel(tr("The fields differ. Check where each value goes."));
         m_form->insertRow(0, note);
     }
     updateEffects();

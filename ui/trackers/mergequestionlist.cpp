@@ -1,7 +1,7 @@
 #include "ui/trackers/mergequestionlist.h"
 
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/conflict/wrappingradiobutton.h"
+#include "ui/widgets/controls.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -30,17 +30,15 @@ void MergeQuestionList::setMapping(const std::optional<TrackerMapping> &mapping)
     if (mapping) {
         const TrackerMerge merge = TrackerMerge::of(*mapping, {}, locale());
         if (!merge.addedFormulas.isEmpty()) {
-            QLabel *added = createWrappingLabel();
-            added->setText(tr("“%1” also gets these calculated fields: %2")
-                               .arg(mapping->target.title(), merge.addedFormulas.join(u", "_s)));
-            column->addWidget(added);
+            column->addWidget(
+                createWrappingLabel(tr("“%1” also gets these calculated fields: %2")
+                                        .arg(mapping->target.title(), merge.addedFormulas.join(u", "_s))));
             lineCount += 2;
         }
         for (const MergeQuestion &question : merge.openQuestions) {
             lineCount += 5;
-            QLabel *subject = createWrappingLabel();
             //: %1 is a setting, such as "Reminder".
-            subject->setText(tr("%1: Which do you want to keep?").arg(question.subject));
+            QLabel *subject = createWrappingLabel(tr("%1: Which do you want to keep?").arg(question.subject));
             column->addWidget(subject);
             column->addWidget(createChoices(question, *mapping));
         }

@@ -4,7 +4,6 @@
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/subjects/meter/tariffdialog.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 #include "ui/trackers/currencydialog.h"
@@ -12,6 +11,7 @@
 #include "ui/trackers/mergequestionlist.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QAction>
@@ -366,9 +366,7 @@ void TrackerActions::rename()
     nameEdit->setObjectName(u"nameEdit"_s);
     nameEdit->setMinimumWidth(360);
     nameEdit->selectAll();
-    auto *label = new QLabel(tr("&Name:"));
-    label->setBuddy(nameEdit);
-    dialog->addWidget(label);
+    dialog->addWidget(createBuddyLabel(tr("&Name:"), nameEdit));
     dialog->addWidget(nameEdit);
     nameEdit->setFocus();
     connect(dialog, &TrackerDialog::submitted, this, [this, dialog, nameEdit, id = tracker.id] {

@@ -1,7 +1,7 @@
 #include "ui/trackers/trackerchoicedialog.h"
 
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QLabel>
@@ -20,9 +20,7 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
       m_choices(choices),
       m_list(new QTreeWidget)
 {
-    QLabel *promptLabel = createWrappingLabel();
-    promptLabel->setText(prompt);
-    addWidget(promptLabel);
+    addWidget(createWrappingLabel(prompt));
     addWidget(m_list, 1);
 
     m_list->setObjectName(u"choiceList"_s);
@@ -58,10 +56,8 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
 
 void TrackerChoiceDialog::addNote(const QString &text)
 {
-    QLabel *note = createWrappingLabel();
+    QLabel *note = createHintLabel(text);
     note->setObjectName(u"noteLabel"_s);
-    note->setForegroundRole(QPalette::PlaceholderText);
-    note->setText(text);
     addWidget(note);
 }
 

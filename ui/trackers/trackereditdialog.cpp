@@ -3,13 +3,13 @@
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/formulaeditor.h"
 #include "ui/trackers/scheduleedit.h"
 #include "ui/trackers/trackerfieldseditor.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QCheckBox>
@@ -54,17 +54,9 @@ void ignoreHeightHint(QWidget &widget)
 
 QLabel *createEditorNote()
 {
-    QLabel *note = createWrappingLabel();
+    QLabel *note = createHintLabel();
     ignoreHeightHint(*note);
-    note->setForegroundRole(QPalette::PlaceholderText);
     return note;
-}
-
-QLabel *createBuddyLabel(const QString &text, QWidget *buddy)
-{
-    auto *label = new QLabel(text);
-    label->setBuddy(buddy);
-    return label;
 }
 
 } // namespace

@@ -5,13 +5,13 @@
 #include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/trackerdialog.h"
 #include "ui/editor/unitinput.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/widgets/controls.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -130,7 +130,7 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
             .maximum = new ValueEdit(limitText(field.maximum)),
             .format = new QComboBox,
             .removeButton = new QToolButton,
-            .removedNote = createWrappingLabel(),
+            .removedNote = createHintLabel(tr("“%1” is removed. Entries keep its values.").arg(field.name)),
             .restoreButton = createIconButton("undo"_L1, tr("Restore"), tr("Show this field again")),
             .error = new InlineMessage,
             .shown = field};
@@ -148,8 +148,6 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     row.removeButton->setIcon(themedIcon("close"_L1));
     row.removeButton->setAutoRaise(true);
     row.removeButton->setToolTip(tr("Remove field"));
-    row.removedNote->setForegroundRole(QPalette::PlaceholderText);
-    row.removedNote->setText(tr("“%1” is removed. Entries keep its values.").arg(field.name));
     row.removedNote->setObjectName(u"removedFieldLabel"_s);
     row.error->setObjectName(u"fieldMessage"_s);
 

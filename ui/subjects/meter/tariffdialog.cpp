@@ -3,12 +3,12 @@
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/changedateedit.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/unitinput.h"
 #include "ui/editor/valueedit.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QComboBox>
@@ -32,10 +32,8 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
 {
     m_meters.removeIf(
         [&tracker](const TrackerField &field) { return tracker.aggregationOf(field) != TrackerKind::Meter; });
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(
-        tr("Each price applies from its date until the next one. To remove a price, clear it."));
-    addWidget(explanation);
+    addWidget(createWrappingLabel(
+        tr("Each price applies from its date until the next one. To remove a price, clear it.")));
     auto *rows = new QWidget;
     auto *column = new QVBoxLayout(rows);
     column->setContentsMargins({});
@@ -58,14 +56,12 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     QPushButton *addButton =
         createIconButton("add"_L1, tr("&Add Price"), tr("Add a price from a later date"));
     addButton->setObjectName(u"addPriceButton"_s);
-    auto *currencyLabel = new QLabel(tr("C&urrency:"));
-    currencyLabel->setBuddy(m_currency);
     m_currency->setObjectName(u"currencyEdit"_s);
     m_currency->setMaxLength(maximumUnitCodePoints / 2);
     m_currency->setMaximumWidth(fontMetrics().averageCharWidth() * 10);
     footerRow->addWidget(addButton);
     footerRow->addStretch();
-    footerRow->addWidget(currencyLabel);
+    footerRow->addWidget(createBuddyLabel(tr("C&urrency:"), m_currency));
     footerRow->addWidget(m_currency);
     addWidget(footer);
     addWidget(m_currencyMessage);

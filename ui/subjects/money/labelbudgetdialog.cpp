@@ -4,10 +4,10 @@
 #include "models/subjects/money/labelbudget.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/textsearch.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QBoxLayout>
@@ -30,11 +30,10 @@ LabelBudgetDialog::LabelBudgetDialog(const Tracker &tracker, QDate start, const 
       m_labels(labels),
       m_grid(new QGridLayout)
 {
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(tr("Changes apply from %1, and earlier periods keep their budgets. To remove a "
-                            "budget, clear its amount.")
-                             .arg(locale().toString(start, dateFormat(locale()))));
-    addWidget(explanation);
+    addWidget(
+        createWrappingLabel(tr("Changes apply from %1, and earlier periods keep their budgets. To remove a "
+                               "budget, clear its amount.")
+                                .arg(locale().toString(start, dateFormat(locale())))));
     auto *rows = new QWidget;
     auto *column = new QVBoxLayout(rows);
     column->setContentsMargins({});
