@@ -3,6 +3,7 @@
 #include "models/calendar/datetimeformat.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/editor/datetimeedit.h"
+#include "ui/widgets/controls.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -36,8 +37,8 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
                               [&clock] { return withLocalOffset(clock.now()).wallClock().date(); })),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
-      m_nowButton(new QToolButton),
-      m_keepButton(new QToolButton),
+      m_nowButton(createToolButton(themedIcon("waiting"_L1), tr("Use the current time"))),
+      m_keepButton(createToolButton(themedIcon("pin"_L1), tr("Keep this date for the next entries"))),
       m_noTime(new QCheckBox(tr("No time")))
 {
     m_edit->setAccessibleName(tr("Time"));
@@ -67,17 +68,9 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     connect(m_noTime, &QCheckBox::clicked, this, [this](bool isChecked) { setHasTime(!isChecked); });
     m_presets->installEventFilter(this);
 
-    m_nowButton->setIcon(themedIcon("waiting"_L1));
-    m_nowButton->setAutoRaise(true);
-    m_nowButton->setToolTip(tr("Use the current time"));
-    m_nowButton->setAccessibleName(m_nowButton->toolTip());
     connect(m_nowButton, &QToolButton::clicked, this, &TimestampEdit::followClock);
     m_keepButton->setObjectName(u"keepTimeButton"_s);
-    m_keepButton->setIcon(themedIcon("pin"_L1));
-    m_keepButton->setAutoRaise(true);
     m_keepButton->setCheckable(true);
-    m_keepButton->setToolTip(tr("Keep this date for the next entries"));
-    m_keepButton->setAccessibleName(m_keepButton->toolTip());
 
     setFocusPolicy(Qt::StrongFocus); // A label ignores its mnemonic if the buddy accepts no focus.
     auto *row = new QHBoxLayout(this);

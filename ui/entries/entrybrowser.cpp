@@ -12,6 +12,7 @@
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/unsyncedrecordlist.h"
 #include "ui/presentation/syncblocker.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QHeaderView>
@@ -152,20 +153,13 @@ void EntryBrowser::setupUnlikelyButtons()
 
 void EntryBrowser::setupDetailsPane()
 {
-    auto *closeButton = new QToolButton;
+    QToolButton *closeButton =
+        createToolButton(themedIcon("close"_L1, Severity::Muted), tr("Close Sync Details"));
     closeButton->setObjectName(u"closeDetailsButton"_s);
-    closeButton->setIcon(themedIcon("close"_L1, Severity::Muted));
-    closeButton->setAutoRaise(true);
-    closeButton->setToolTip(tr("Close Sync Details"));
-    closeButton->setAccessibleName(closeButton->toolTip());
     connect(closeButton, &QToolButton::clicked, this, &EntryBrowser::detailsCloseRequested);
 
-    auto *scrollArea = new QScrollArea;
-    scrollArea->setWidget(m_detailsPanel);
-    scrollArea->setWidgetResizable(true);
-    scrollArea->setFrameShape(QFrame::NoFrame);
+    QScrollArea *scrollArea = createScrollArea(m_detailsPanel);
     scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scrollArea->setFocusPolicy(Qt::NoFocus);
     scrollArea->setMinimumWidth(fontMetrics().averageCharWidth() * 34);
     scrollArea->viewport()->setAutoFillBackground(false);
     m_detailsPanel->setAutoFillBackground(false);

@@ -7,7 +7,6 @@
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/entryform.h"
@@ -18,6 +17,7 @@
 #include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/today/figuretiles.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadge>
@@ -72,12 +72,8 @@ QPushButton *createHeaderButton(const char *name, const QString &text, QAction *
 
 QToolButton *createTitleButton(const char *name, QLatin1StringView icon, const QString &text)
 {
-    auto *button = new QToolButton;
+    QToolButton *button = createToolButton(themedIcon(icon, Severity::Muted), text);
     button->setObjectName(QLatin1StringView(name));
-    button->setIcon(themedIcon(icon, Severity::Muted));
-    button->setAutoRaise(true);
-    button->setToolTip(text);
-    button->setAccessibleName(text);
     return button;
 }
 

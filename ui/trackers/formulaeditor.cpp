@@ -4,11 +4,11 @@
 #include "models/tracker/calculator.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/changedateedit.h"
 #include "ui/editor/trackerdialog.h"
 #include "ui/editor/unitinput.h"
 #include "ui/editor/valueedit.h"
+#include "ui/widgets/controls.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -53,7 +53,7 @@ void FormulaEditor::showAllOptions()
 void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
 {
     const QString text = Calculator::formulaText(tracker, field, locale());
-    auto *removeButton = new QToolButton;
+    QToolButton *removeButton = createToolButton(themedIcon("close"_L1), tr("Remove calculated field"));
     const Row row{field,
                   text,
                   new QWidget,
@@ -71,9 +71,6 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     for (int decimals = 0; decimals <= 3; ++decimals)
         row.decimals->addItem(tr("%n decimal(s)", nullptr, decimals));
     row.decimals->setCurrentIndex(field.decimals);
-    removeButton->setIcon(themedIcon("close"_L1));
-    removeButton->setAutoRaise(true);
-    removeButton->setToolTip(tr("Remove calculated field"));
     row.error->setObjectName(u"formulaMessage"_s);
 
     auto *grid = new QGridLayout(row.widget);

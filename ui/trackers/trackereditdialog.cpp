@@ -67,17 +67,13 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, Mode mode, Calendar
                     mode == Mode::Create ? tr("C&reate") : tr("&Save"), parent),
       m_tracker(tracker),
       m_calendar(std::move(calendar)),
-      m_today(today),
-      m_scrollArea(new QScrollArea)
+      m_today(today)
 {
     auto *contents = new QWidget;
     m_form = new QFormLayout(contents);
     m_form->setContentsMargins(2, 4, 2, 2);
     m_form->setSpacing(8);
-    m_scrollArea->setFrameShape(QFrame::NoFrame);
-    m_scrollArea->setFocusPolicy(Qt::NoFocus);
-    m_scrollArea->setWidgetResizable(true);
-    m_scrollArea->setWidget(contents);
+    m_scrollArea = createScrollArea(contents);
     addWidget(m_scrollArea, 1);
 
     addNameAndKind();

@@ -66,7 +66,7 @@ private:
     bool m_hadTargetDaysRow = false;
     bool m_isPastChosen = false; ///< the user has clicked `m_appliesToPast`
     bool m_showsAllOptions = false;
-    QScrollArea *m_scrollArea;
+    QScrollArea *m_scrollArea = nullptr;
     QFormLayout *m_form = nullptr;
     QLineEdit *m_name = nullptr;
     InlineMessage *m_nameError = nullptr;

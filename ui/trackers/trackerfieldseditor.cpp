@@ -129,7 +129,7 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
             .minimum = new ValueEdit(limitText(field.minimum)),
             .maximum = new ValueEdit(limitText(field.maximum)),
             .format = new QComboBox,
-            .removeButton = new QToolButton,
+            .removeButton = createToolButton(themedIcon("close"_L1), tr("Remove field")),
             .removedNote = createHintLabel(tr("“%1” is removed. Entries keep its values.").arg(field.name)),
             .restoreButton = createIconButton("undo"_L1, tr("Restore"), tr("Show this field again")),
             .error = new InlineMessage,
@@ -145,9 +145,6 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     const QString format = field.type == FieldType::Rating ? ratingFormat : field.format();
     row.format->setCurrentIndex(row.format->findData(format));
     addOptions(row);
-    row.removeButton->setIcon(themedIcon("close"_L1));
-    row.removeButton->setAutoRaise(true);
-    row.removeButton->setToolTip(tr("Remove field"));
     row.removedNote->setObjectName(u"removedFieldLabel"_s);
     row.error->setObjectName(u"fieldMessage"_s);
 

@@ -1,6 +1,7 @@
 #include "ui/widgets/controls.h"
 
 #include <QLabel>
+#include <QToolButton>
 
 namespace daybook {
 
@@ -23,6 +24,16 @@ QLabel *createBuddyLabel(const QString &text, QWidget *buddy)
     auto *label = new QLabel(text);
     label->setBuddy(buddy);
     return label;
+}
+
+QToolButton *createToolButton(const QIcon &icon, const QString &name)
+{
+    auto *button = new QToolButton;
+    button->setIcon(icon);
+    button->setAutoRaise(true);
+    button->setToolTip(name);
+    button->setAccessibleName(name);
+    return button;
 }
 
 } // namespace daybook

@@ -2,6 +2,9 @@
 
 #include "sync/internal/widgets/widgetutils.h"
 
+class QIcon;
+class QToolButton;
+
 namespace daybook {
 
 /// Creates a word-wrapped plain-text label that shows \p text.
@@ -10,5 +13,8 @@ QLabel *createWrappingLabel(const QString &text);
 QLabel *createHintLabel(const QString &text = {});
 /// Creates a label whose mnemonic focuses \p buddy.
 QLabel *createBuddyLabel(const QString &text, QWidget *buddy);
+
+/// Creates a flat button that shows only \p icon. \p name is its tooltip and its accessible name.
+QToolButton *createToolButton(const QIcon &icon, const QString &name);
 
 } // namespace daybook
