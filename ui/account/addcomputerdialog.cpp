@@ -13,7 +13,6 @@
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QScreen>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -62,8 +61,7 @@ AddComputerDialog::AddComputerDialog(const Invitation &link, QWidget *parent) : 
     layout->addWidget(buttons);
     copyButton->setDefault(true);
     copyButton->setFocus();
-    resize(QSize(fontMetrics().averageCharWidth() * 95, fontMetrics().lineSpacing() * 12)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 95, 12);
     growToFit(*this);
 }
 

@@ -15,7 +15,6 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
-#include <QScreen>
 #include <QStackedWidget>
 
 #ifdef DAYBOOK_QR_CODES
@@ -92,8 +91,7 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
     m_submitButton->setDefault(true);
     m_nameEdit->setFocus();
     m_nameEdit->selectAll();
-    resize(QSize(fontMetrics().averageCharWidth() * 105, fontMetrics().lineSpacing() * 28)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 105, 28);
 }
 
 QWidget *AddPhoneDialog::createChoicePage()

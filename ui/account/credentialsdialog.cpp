@@ -4,6 +4,7 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/treerows.h"
 #include "ui/widgets/controls.h"
+#include "ui/widgets/dialogsize.h"
 
 #include <DaybookSync/Revocation>
 
@@ -14,7 +15,6 @@
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScreen>
 #include <QShortcut>
 #include <QTreeWidget>
 
@@ -116,8 +116,7 @@ CredentialsDialog::CredentialsDialog(const Clock &clock, QWidget *parent)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     buttons->button(QDialogButtonBox::Close)->setDefault(true);
     setBusy(false);
-    resize(QSize(fontMetrics().averageCharWidth() * 125, fontMetrics().lineSpacing() * 26)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 125, 26);
 }
 
 QTreeWidget *CredentialsDialog::createList(const char *name, const QStringList &headers,

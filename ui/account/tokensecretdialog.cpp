@@ -13,7 +13,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QScreen>
 
 namespace daybook {
 
@@ -83,8 +82,7 @@ TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &co
 
     copySecretButton->setDefault(true); // A repeated Enter must not close the dialog and lose the token.
     copySecretButton->setFocus();
-    resize(QSize(fontMetrics().averageCharWidth() * 130, fontMetrics().lineSpacing() * 18)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 130, 18);
 }
 
 } // namespace daybook

@@ -17,7 +17,6 @@
 #include <QListWidget>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScreen>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -147,8 +146,7 @@ void RestoreDialog::setupUi()
     layout->addWidget(m_selectAll);
     layout->addWidget(m_progress);
     layout->addWidget(buttons);
-    resize(QSize(fontMetrics().averageCharWidth() * 110, fontMetrics().lineSpacing() * 32)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 110, 32);
 }
 
 void RestoreDialog::chooseFile()

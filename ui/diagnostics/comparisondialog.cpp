@@ -4,9 +4,8 @@
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/widgets/dialogsize.h"
 #include "ui_comparisondialog.h"
-
-#include <QScreen>
 
 namespace daybook {
 
@@ -60,8 +59,7 @@ ComparisonDialog::ComparisonDialog(QWidget *parent)
       ui(std::make_unique<Ui::ComparisonDialog>())
 {
     ui->setupUi(this);
-    resize(QSize(fontMetrics().averageCharWidth() * 120, fontMetrics().lineSpacing() * 26)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 120, 26);
     QHeaderView *header = ui->differenceTree->header();
     header->setSectionsMovable(false);
     header->setSectionResizeMode(QHeaderView::Stretch);

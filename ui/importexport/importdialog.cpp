@@ -8,6 +8,7 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/controls.h"
+#include "ui/widgets/dialogsize.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -20,7 +21,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QScreen>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -64,8 +64,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
 {
     setWindowTitle(tr("Import %1").arg(QFileInfo(path).fileName()));
     setupUi();
-    resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
-               .boundedTo(screen()->availableSize() * 9 / 10));
+    resizeInCharacters(*this, 150, 44);
     connect(m_destination, &QLineEdit::textChanged, this, &ImportDialog::chooseDestination);
     connect(m_fields, &FieldMappingView::optionChosen, this, &ImportDialog::chooseOption);
     connect(m_mapping, &CsvMappingView::optionChosen, this, &ImportDialog::chooseOption);

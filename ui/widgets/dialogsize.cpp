@@ -3,6 +3,7 @@
 
 #include <QDialog>
 #include <QLayout>
+#include <QScreen>
 
 namespace daybook {
 
@@ -15,6 +16,13 @@ void growToFit(QDialog &dialog)
     const int requiredHeight = std::min(contentHeight, availableClientArea(dialog).height());
     if (dialog.isVisible() && requiredHeight > dialog.height())
         dialog.resize(dialog.width(), requiredHeight);
+}
+
+void resizeInCharacters(QDialog &dialog, int columns, int lines)
+{
+    const QFontMetrics metrics = dialog.fontMetrics();
+    const QSize size(metrics.averageCharWidth() * columns, metrics.lineSpacing() * lines);
+    dialog.resize(size.boundedTo(dialog.screen()->availableSize() * 9 / 10));
 }
 
 } // namespace daybook

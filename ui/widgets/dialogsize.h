@@ -8,4 +8,7 @@ namespace daybook {
 /// labels.
 void growToFit(QDialog &dialog);
 
+/// Resizes \p dialog to \p columns average characters by \p lines of text, or to 90% of a smaller screen.
+void resizeInCharacters(QDialog &dialog, int columns, int lines);
+
 } // namespace daybook
