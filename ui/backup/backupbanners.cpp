@@ -7,33 +7,14 @@
 
 #include <QAction>
 #include <QDir>
-#include <QHBoxLayout>
 #include <QLabel>
-#include <QPushButton>
+#include <QLayout>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Fills \p banner with \p label and an empty row for buttons, and returns that row.
-QLayout *setupBackupBanner(Banner &banner, QLabel *label)
-{
-    auto *buttons = new QWidget;
-    auto *row = new QHBoxLayout(buttons);
-    row->setContentsMargins(0, 0, 0, 0);
-    banner.setContents("needs-attention"_L1, label, buttons);
-    return row;
-}
-
-QPushButton *addBackupButton(QLayout *row, const QString &name, const QString &text)
-{
-    auto *button = new QPushButton(text);
-    button->setObjectName(name);
-    row->addWidget(button);
-    return button;
-}
 
 void setBackupBannerVisible(Banner &banner, const QLabel &label, bool isVisible)
 {
@@ -51,17 +32,16 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
       m_offBanner(new Banner),
       m_offLabel(createWrappingLabel())
 {
-    QLayout *row = setupBackupBanner(*m_failureBanner, m_failureLabel);
-    connect(addBackupButton(row, u"retryBackupButton"_s, tr("Try Again")), &QPushButton::clicked, this,
-            &BackupBanners::retryRequested);
-    connect(addBackupButton(row, u"backupSettingsButton"_s, tr("Settings…")), &QPushButton::clicked,
-            settingsAction, &QAction::trigger);
+    const auto openSettings = [settingsAction] { settingsAction->trigger(); };
+    m_failureBanner->setContents(
+        "needs-attention"_L1, m_failureLabel,
+        createButtonRow({{"retryBackupButton", tr("Try Again"), [this] { Q_EMIT retryRequested(); }},
+                         {"backupSettingsButton", tr("Settings…"), openSettings}}));
     m_offLabel->setText(tr("The automatic backup is off for this account. You can turn it on in Settings."));
-    row = setupBackupBanner(*m_offBanner, m_offLabel);
-    connect(addBackupButton(row, u"setUpBackupButton"_s, tr("Settings…")), &QPushButton::clicked,
-            settingsAction, &QAction::trigger);
-    connect(addBackupButton(row, u"declineBackupButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
-            &BackupBanners::backupDeclined);
+    m_offBanner->setContents(
+        "needs-attention"_L1, m_offLabel,
+        createButtonRow({{"setUpBackupButton", tr("Settings…"), openSettings},
+                         {"declineBackupButton", tr("Dismiss"), [this] { Q_EMIT backupDeclined(); }}}));
 
     for (Banner *banner : {m_failureBanner, m_offBanner})
         area->layout()->addWidget(banner);

@@ -20,31 +20,6 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-struct BannerButton
-{
-    const char *name;
-    QString text;
-    std::function<void()> handler;
-};
-
-QWidget *createButtonRow(const QList<BannerButton> &definitions)
-{
-    auto *buttons = new QWidget;
-    auto *row = new QHBoxLayout(buttons);
-    row->setContentsMargins(0, 0, 0, 0);
-    for (const auto &[name, text, handler] : definitions) {
-        auto *button = new QPushButton(text);
-        button->setObjectName(QLatin1StringView(name));
-        QObject::connect(button, &QPushButton::clicked, button, handler);
-        row->addWidget(button);
-    }
-    return buttons;
-}
-
-} // namespace
-
 BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),

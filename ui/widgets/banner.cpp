@@ -5,6 +5,7 @@
 
 #include <QHBoxLayout>
 #include <QPainter>
+#include <QPushButton>
 
 namespace daybook {
 
@@ -29,6 +30,20 @@ void Banner::paintEvent(QPaintEvent *)
     tint.setAlphaF(0.1F);
     painter.setBrush(tint);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+}
+
+QWidget *createButtonRow(const QList<BannerButton> &definitions)
+{
+    auto *buttons = new QWidget;
+    auto *row = new QHBoxLayout(buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    for (const auto &[name, text, handler] : definitions) {
+        auto *button = new QPushButton(text);
+        button->setObjectName(QLatin1StringView(name));
+        QObject::connect(button, &QPushButton::clicked, button, handler);
+        row->addWidget(button);
+    }
+    return buttons;
 }
 
 } // namespace daybook

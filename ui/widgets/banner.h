@@ -2,6 +2,8 @@
 
 #include <QWidget>
 
+#include <functional>
+
 namespace daybook {
 
 /// A framed, tinted row for a condition that lasts until the user acts. The banner is initially hidden.
@@ -19,5 +21,15 @@ public:
 protected:
     void paintEvent(QPaintEvent *event) override;
 };
+
+struct BannerButton
+{
+    const char *name;
+    QString text;
+    std::function<void()> handler;
+};
+
+/// Creates a row of push buttons for Banner::setContents().
+QWidget *createButtonRow(const QList<BannerButton> &definitions);
 
 } // namespace daybook
