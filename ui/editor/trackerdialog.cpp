@@ -3,6 +3,7 @@
 #include "models/tracker/tracker.h"
 #include "sync/internal/text.h"
 #include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/painting.h"
@@ -12,6 +13,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QScrollArea>
 
 namespace daybook {
 
@@ -48,6 +50,24 @@ TrackerDialog::TrackerDialog(const QString &title, const QString &acceptText, QW
 void TrackerDialog::addWidget(QWidget *widget, int stretch) { m_contents->addWidget(widget, stretch); }
 
 void TrackerDialog::addExtraButton(QPushButton *button) { m_buttonRow->insertWidget(0, button); }
+
+QHBoxLayout *TrackerDialog::addRows(QLayout *rows, QPushButton *addButton)
+{
+    auto *contents = new QWidget;
+    auto *column = new QVBoxLayout(contents);
+    column->setContentsMargins({});
+    column->addLayout(rows);
+    column->addStretch();
+    addWidget(createScrollArea(contents), 1);
+
+    auto *footer = new QWidget;
+    auto *footerRow = new QHBoxLayout(footer);
+    footerRow->setContentsMargins({});
+    footerRow->addWidget(addButton);
+    footerRow->addStretch();
+    addWidget(footer);
+    return footerRow;
+}
 
 void TrackerDialog::showMessage(const QString &text)
 {

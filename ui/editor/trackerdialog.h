@@ -45,6 +45,8 @@ protected:
     QIcon colorIcon(const QString &color) const;
     /// Adds \p button at the start of the button row.
     void addExtraButton(QPushButton *button);
+    /// Adds \p rows in a scroll area, and \p addButton below it. Returns the layout of the button's row.
+    QHBoxLayout *addRows(QLayout *rows, QPushButton *addButton);
     QPushButton &acceptButton() const { return *m_acceptButton; }
 
 private:

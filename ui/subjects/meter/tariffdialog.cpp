@@ -15,7 +15,6 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 
 namespace daybook {
 
@@ -34,12 +33,6 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
         [&tracker](const TrackerField &field) { return tracker.aggregationOf(field) != TrackerKind::Meter; });
     addWidget(createWrappingLabel(
         tr("Each price applies from its date until the next one. To remove a price, clear it.")));
-    auto *rows = new QWidget;
-    auto *column = new QVBoxLayout(rows);
-    column->setContentsMargins({});
-    column->addLayout(m_grid);
-    column->addStretch();
-    addWidget(createScrollArea(rows), 1);
     const bool hasMeterColumn = m_meters.size() > 1;
     const QStringList headings{tr("Meter"), tr("From"), tr("Energy content"), tr("Price"),
                                tr("Standing charge")};
@@ -50,20 +43,15 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     }
     m_grid->setColumnStretch(3, 1);
 
-    auto *footer = new QWidget;
-    auto *footerRow = new QHBoxLayout(footer);
-    footerRow->setContentsMargins({});
     QPushButton *addButton =
         createIconButton("add"_L1, tr("&Add Price"), tr("Add a price from a later date"));
     addButton->setObjectName(u"addPriceButton"_s);
     m_currency->setObjectName(u"currencyEdit"_s);
     m_currency->setMaxLength(maximumUnitCodePoints / 2);
     m_currency->setMaximumWidth(fontMetrics().averageCharWidth() * 10);
-    footerRow->addWidget(addButton);
-    footerRow->addStretch();
+    QHBoxLayout *footerRow = addRows(m_grid, addButton);
     footerRow->addWidget(createBuddyLabel(tr("C&urrency:"), m_currency));
     footerRow->addWidget(m_currency);
-    addWidget(footer);
     addWidget(m_currencyMessage);
     for (const TrackerField &meter : std::as_const(m_meters)) {
         for (const Tariff &tariff : meter.tariffs) {

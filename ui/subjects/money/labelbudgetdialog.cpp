@@ -14,7 +14,6 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 
 namespace daybook {
 
@@ -34,25 +33,14 @@ LabelBudgetDialog::LabelBudgetDialog(const Tracker &tracker, QDate start, const 
         createWrappingLabel(tr("Changes apply from %1, and earlier periods keep their budgets. To remove a "
                                "budget, clear its amount.")
                                 .arg(locale().toString(start, dateFormat(locale())))));
-    auto *rows = new QWidget;
-    auto *column = new QVBoxLayout(rows);
-    column->setContentsMargins({});
-    column->addLayout(m_grid);
-    column->addStretch();
-    addWidget(createScrollArea(rows), 1);
     m_grid->addWidget(new QLabel(tr("Label")), 0, 0);
     m_grid->addWidget(new QLabel(tr("Budget")), 0, 1);
     m_grid->setColumnStretch(0, 1);
 
-    auto *footer = new QWidget;
-    auto *footerRow = new QHBoxLayout(footer);
-    footerRow->setContentsMargins({});
     QPushButton *addButton =
         createIconButton("add"_L1, tr("&Add Budget"), tr("Add a budget for another label"));
     addButton->setObjectName(u"addBudgetButton"_s);
-    footerRow->addWidget(addButton);
-    footerRow->addStretch();
-    addWidget(footer);
+    addRows(m_grid, addButton);
     for (const Target &budget : std::as_const(m_budgets))
         addRow(budget);
     addRow({});
