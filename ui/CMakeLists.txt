@@ -38,7 +38,6 @@ add_library(daybook_ui STATIC ${subject_sources}
   details/syncdetailspanel.cpp details/syncdetailspanel.h
   diagnostics/comparisondialog.cpp diagnostics/comparisondialog.h diagnostics/comparisondialog.ui
   diagnostics/databaseerrordialog.cpp diagnostics/databaseerrordialog.h
-  diagnostics/invalidrecordsbanner.cpp diagnostics/invalidrecordsbanner.h
   editor/changedateedit.cpp editor/changedateedit.h
   editor/datetimeedit.cpp editor/datetimeedit.h
   editor/entryeditdialog.cpp editor/entryeditdialog.h

@@ -249,6 +249,13 @@
 <context>
     <name>daybook::BannerArea</name>
     <message numerus="yes">
+        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
+        <translation>
+            <numerusform>%Ln entry on the server cannot be read. Update Daybook, or correct it on another device.</numerusform>
+            <numerusform>%Ln entries on the server cannot be read. Update Daybook, or correct them on another device.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%Ln change(s) could not be synced.</source>
         <translation>
             <numerusform>%Ln change could not be synced.</numerusform>
@@ -696,16 +703,6 @@
         <translation>
             <numerusform>%Ln entry exported to %1.</numerusform>
             <numerusform>%Ln entries exported to %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>daybook::InvalidRecordsBanner</name>
-    <message numerus="yes">
-        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
-        <translation>
-            <numerusform>%Ln entry on the server cannot be read. Update Daybook, or correct it on another device.</numerusform>
-            <numerusform>%Ln entries on the server cannot be read. Update Daybook, or correct them on another device.</numerusform>
         </translation>
     </message>
 </context>

@@ -5738,6 +5738,16 @@ Last error: %2</source>
 <context>
     <name>daybook::BannerArea</name>
     <message>
+        <source>Show Details</source>
+        <translation>자세히 보기</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
+        <translation>
+            <numerusform>서버에 있는 기록 %Ln개를 읽을 수 없습니다. Daybook을 업데이트하거나 다른 기기에서 수정하세요.</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>Sign In…</source>
         <translation>로그인…</translation>
     </message>
@@ -8577,19 +8587,6 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Open this account in a second window, on a temporary profile</source>
         <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::InvalidRecordsBanner</name>
-    <message>
-        <source>Show Details</source>
-        <translation>자세히 보기</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.</source>
-        <translation>
-            <numerusform>서버에 있는 기록 %Ln개를 읽을 수 없습니다. Daybook을 업데이트하거나 다른 기기에서 수정하세요.</numerusform>
-        </translation>
     </message>
 </context>
 <context>

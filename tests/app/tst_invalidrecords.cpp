@@ -3,9 +3,9 @@
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
-#include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/inspectordock.h"
+#include "ui/mainwindow/bannerarea.h"
 
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -26,7 +26,10 @@ private Q_SLOTS:
         const ProfilePaths paths(folder.filePath(u"data"_s));
         Application application(paths);
         QVERIFY(application.start());
-        const auto *banner = application.window().findChild<InvalidRecordsBanner *>();
+        const auto buttons = application.window().banners().findChildren<QPushButton *>();
+        const auto button = std::ranges::find(buttons, u"Show Details"_s, &QPushButton::text);
+        QVERIFY(button != buttons.end());
+        const QWidget *banner = (*button)->parentWidget();
         QVERIFY(!banner->isVisible());
 
         const auto connection = openDatabase(paths.databasePath(), daybookSchema());

@@ -5,7 +5,6 @@
 
 #include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
-#include "ui/diagnostics/invalidrecordsbanner.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/widgets/banner.h"
 
@@ -25,7 +24,8 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
       m_profileLabel(createWrappingLabel()),
       m_problemLabel(createWrappingLabel()),
       m_faultBanner(new FaultBanner),
-      m_invalidRecordsBanner(new InvalidRecordsBanner),
+      m_invalidRecordsBanner(new Banner),
+      m_invalidRecordsLabel(createWrappingLabel()),
       m_reminderLabel(createWrappingLabel()),
       m_state(state)
 {
@@ -61,6 +61,8 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
             {{"problemButton", tr("Review Changes"),
               [action = actions.pageAction(Destination::Page::NotSynced)] { action->trigger(); }}}));
     column->addWidget(m_faultBanner);
+    auto *detailsButton = new QPushButton(tr("Show Details"));
+    m_invalidRecordsBanner->setContents("needs-attention"_L1, m_invalidRecordsLabel, detailsButton);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
     QAction *today = actions.pageAction(Destination::Page::Today);
@@ -81,8 +83,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
                                                   [this] { Q_EMIT reminderOfferAnswered(false); }}}));
 
     connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);
-    connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this,
-            &BannerArea::diagnosticsRequested);
+    connect(detailsButton, &QPushButton::clicked, this, &BannerArea::diagnosticsRequested);
     connect(&state, &AccountState::statusChanged, this, &BannerArea::updateStatus);
 }
 
@@ -114,7 +115,10 @@ void BannerArea::updateStatus(const ViewState &viewState)
     m_quotaBanner->setVisible(viewState.queue.isOverQuota);
     m_certificateBanner->setVisible(viewState.service.untrustedCertificate.has_value());
     m_faultBanner->setViewState(viewState);
-    m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);
+    m_invalidRecordsLabel->setText(
+        tr("%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.",
+           nullptr, static_cast<int>(viewState.invalidRecordCount)));
+    m_invalidRecordsBanner->setVisible(viewState.invalidRecordCount > 0);
     m_counts = viewState.entryCounts;
     updateProblemBanner();
 }

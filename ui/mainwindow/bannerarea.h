@@ -13,8 +13,6 @@ namespace daybook {
 class BackupBanners;
 class Banner;
 class FaultBanner;
-
-class InvalidRecordsBanner;
 struct MainWindowActions;
 
 /// Shows the conditions that need the user's action above the current page, each with a button.
@@ -65,7 +63,8 @@ private:
     QLabel *m_profileLabel;
     QLabel *m_problemLabel;
     FaultBanner *m_faultBanner;
-    InvalidRecordsBanner *m_invalidRecordsBanner;
+    Banner *m_invalidRecordsBanner;
+    QLabel *m_invalidRecordsLabel;
     BackupBanners *m_backupBanners = nullptr;
     Banner *m_reminderBanner = nullptr;
     QLabel *m_reminderLabel;
