@@ -208,9 +208,6 @@ void PageArea::openPage(const Destination &destination)
 void PageArea::restoreLastPage()
 {
     const QString stored = m_lastPages.value(m_lastPageKey).toString();
-    // These pages of version 2.0 are now part of Not Synced.
-    if (stored == u"errors" || stored == u"conflicts")
-        showPage({Destination::Page::NotSynced});
     for (size_t page = 0; page < storedPageNames.size(); ++page) {
         if (stored == QLatin1StringView(storedPageNames[page]))
             showPage({static_cast<Destination::Page>(page)});

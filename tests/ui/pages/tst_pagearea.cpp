@@ -168,21 +168,12 @@ private Q_SLOTS:
         QCOMPARE(window().pages().currentPage().page, Page::NotSynced);
     }
 
-    void storedPageFallsBack_data()
-    {
-        QTest::addColumn<Page>("page");
-        QTest::newRow("errors") << Page::NotSynced;
-        QTest::newRow("conflicts") << Page::NotSynced;
-        QTest::newRow("unknown") << Page::Today;
-    }
-
-    void storedPageFallsBack()
+    void unknownStoredPageFallsBackToToday()
     {
         window().pages().activatePage({});
-        window().restoreUiState(
-            {{QStringLiteral("last-page-7"), QString::fromLatin1(QTest::currentDataTag())}});
+        window().restoreUiState({{QStringLiteral("last-page-7"), QStringLiteral("unknown")}});
         switchAccount(7);
-        QTEST(window().pages().currentPage().page, "page");
+        QCOMPARE(window().pages().currentPage().page, Page::Today);
     }
 
     void newEntryLeavesPagesWithoutForm()
