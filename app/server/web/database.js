@@ -41,7 +41,7 @@ export function withIndexKeys(entry) {
 }
 
 /**
- * Converts a definition of Daybook 2.0. Its key serves as the id, which the server accepts; see withTrackerId().
+ * Converts the definition in an entry of Daybook 2.0. Its key serves as the id, which the server accepts; see withTrackerId().
  * @param {any} old
  * @returns {Tracker}
  */
@@ -89,8 +89,7 @@ async function upgradeFromVersion1(database, settings, records) {
   }
   if (session) {
     usernames[session.accountId] = session.username;
-    const trackers = session.trackers?.map(upgradeTracker);
-    settings.put({...session, trackers, state: session.isRevoked ? 'revoked' : 'active'}, 'session');
+    settings.put({...session, trackers: undefined, state: session.isRevoked ? 'revoked' : 'active'}, 'session');
   }
   settings.put(usernames, 'usernames');
   settings.put(oldEntries.length, 'revision');
