@@ -24,8 +24,6 @@ add_library(daybook_tracker STATIC ${subject_sources}
   calendar/calendar.cpp calendar/calendar.h
   calendar/datepattern.cpp calendar/datepattern.h
   calendar/datetimeformat.cpp calendar/datetimeformat.h
-  calendar/dueitem.h
-  calendar/recurrence.cpp calendar/recurrence.h
   calendar/reminder.cpp calendar/reminder.h
   calendar/schedule.cpp calendar/schedule.h
   calendar/timeresolver.cpp calendar/timeresolver.h
@@ -42,6 +40,8 @@ add_library(daybook_tracker STATIC ${subject_sources}
   query/entryfilter.cpp query/entryfilter.h
   query/entryorder.cpp query/entryorder.h
   query/exportscope.h
+  recurring/rule/dueitem.h
+  recurring/rule/recurrence.cpp recurring/rule/recurrence.h
   setup/setupeditor.cpp setup/setupeditor.h
   setup/setupquestion.h
   statistics/breakdown.cpp statistics/breakdown.h
@@ -158,8 +158,8 @@ target_link_libraries(daybook_formats PUBLIC daybook_tracker PRIVATE daybook_pro
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
   import/importwriter.cpp import/importwriter.h
+  recurring/dueitems.cpp recurring/dueitems.h
   store/daybookschema.cpp store/daybookschema.h
-  store/dueitems.cpp store/dueitems.h
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h
   store/importedcopies.cpp store/importedcopies.h

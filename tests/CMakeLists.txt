@@ -27,7 +27,7 @@ daybook_test_group(core
   LINK daybook_formats LABELS asan)
 daybook_test_group(protocol FOLDERS sync/internal/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
-  FOLDERS sync/storage models/subjects models/store models/import
+  FOLDERS sync/storage models/recurring models/subjects models/store models/import
   EXCLUDE parsers/
   LINK daybook_importexport daybook_items daybook_protocol rapidcheck
   LABELS asan)

@@ -92,7 +92,6 @@ add_library(daybook_ui STATIC ${subject_sources}
   today/tilelayout.cpp today/tilelayout.h
   today/trackercard.cpp today/trackercard.h
   today/welcomepage.cpp today/welcomepage.h
-  pages/dueitemlist.cpp pages/dueitemlist.h
   pages/entrypage.cpp pages/entrypage.h
   pages/fieldcomparisondialog.cpp pages/fieldcomparisondialog.h
   pages/omissionnotice.cpp pages/omissionnotice.h
@@ -113,6 +112,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
   recurring/dueitemdialog.cpp recurring/dueitemdialog.h
+  recurring/dueitemlist.cpp recurring/dueitemlist.h
   recurring/recurrenceeditdialog.cpp recurring/recurrenceeditdialog.h
   recurring/recurrencelistdialog.cpp recurring/recurrencelistdialog.h
   report/report.h

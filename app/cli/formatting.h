@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/calendar/dueitem.h"
 #include "models/diagnostics/metric.h"
 #include "models/entry/signedoutaccount.h"
+#include "models/recurring/rule/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Credential>

@@ -5,7 +5,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/dueitemlist.h"
+#include "ui/recurring/dueitemlist.h"
 #include "ui/widgets/dialogpointer.h"
 
 namespace daybook {

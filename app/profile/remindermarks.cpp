@@ -1,6 +1,6 @@
 #include "app/profile/remindermarks.h"
 
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 
 namespace daybook {
 

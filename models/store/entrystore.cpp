@@ -1,7 +1,7 @@
 #include "models/store/entrystore.h"
 
 #include "models/entry/importedid.h"
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "models/store/importedcopies.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"

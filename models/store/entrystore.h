@@ -1,9 +1,9 @@
 #pragma once
 
 #include "models/calendar/calendar.h"
-#include "models/calendar/dueitem.h"
 #include "models/checks/checkedentry.h"
 #include "models/query/entryfilter.h"
+#include "models/recurring/rule/dueitem.h"
 #include "models/store/daybookschema.h"
 #include "models/subjects/money/payment.h"
 #include "models/tracker/editing/trackermerge.h"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/calendar/recurrence.h"
 #include "models/calendar/reminder.h"
 #include "models/entry/entry.h"
+#include "models/recurring/rule/recurrence.h"
 #include "models/tracker/storedtracker.h"
 #include "models/tracker/trackerfield.h"
 

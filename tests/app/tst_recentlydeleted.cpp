@@ -1,4 +1,4 @@
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"

@@ -2,7 +2,7 @@
 #include "app/profile/oldfiles.h"
 #include "models/calendar/accountsettings.h"
 #include "models/conversion/version2tracker.h"
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/filesearch.h"

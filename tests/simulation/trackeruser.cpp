@@ -2,7 +2,7 @@
 
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/fieldsjson.h"

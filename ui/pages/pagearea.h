@@ -2,8 +2,8 @@
 
 #include "models/checks/checkedentry.h"
 #include "ui/actions/destination.h"
-#include "ui/pages/dueitemlist.h"
 #include "ui/presentation/accountstate.h"
+#include "ui/recurring/dueitemlist.h"
 
 #include <QWidget>
 

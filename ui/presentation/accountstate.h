@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/calendar/calendar.h"
-#include "models/calendar/dueitem.h"
+#include "models/recurring/rule/dueitem.h"
 #include "models/statistics/summary.h"
 #include "models/tracker/trackerlist.h"
 #include "ui/presentation/viewstate.h"

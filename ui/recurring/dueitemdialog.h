@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/calendar/dueitem.h"
 #include "models/checks/checkedentry.h"
+#include "models/recurring/rule/dueitem.h"
 #include "models/tracker/trackerlist.h"
 #include "ui/editor/trackerdialog.h"
 

@@ -1,5 +1,5 @@
 #include "app/profile/restore.h"
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"

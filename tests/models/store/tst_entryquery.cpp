@@ -1,4 +1,4 @@
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/testing.h"
 

@@ -1,4 +1,4 @@
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "models/store/readingquery.h"
 #include "models/subjects/medication/medication.h"
 #include "models/tracker/valuetext.h"

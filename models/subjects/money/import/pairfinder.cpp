@@ -1,6 +1,6 @@
 #include "models/subjects/money/import/pairfinder.h"
 
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 #include "models/store/entrystore.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"

@@ -1,4 +1,4 @@
-#include "models/store/dueitems.h"
+#include "models/recurring/dueitems.h"
 
 #include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"

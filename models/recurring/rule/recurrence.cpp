@@ -1,4 +1,4 @@
-#include "models/calendar/recurrence.h"
+#include "models/recurring/rule/recurrence.h"
 
 #include <DaybookSync/FieldsJson>
 

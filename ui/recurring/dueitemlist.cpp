@@ -1,4 +1,4 @@
-#include "ui/pages/dueitemlist.h"
+#include "ui/recurring/dueitemlist.h"
 
 #include "models/calendar/datetimeformat.h"
 #include "models/figures/periodtext.h"
