@@ -38,6 +38,7 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/controllercontext.h
   controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/downloadwaiter.cpp controllers/downloadwaiter.h
   controllers/draftcontroller.cpp controllers/draftcontroller.h

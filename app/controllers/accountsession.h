@@ -36,6 +36,7 @@ public:
     /// Emits viewStateChanged() before it returns. If the queue is long, that signal has the previous counts,
     /// and another signal follows.
     void updateViewState();
+    void reportFailure(const Error &error) { Q_EMIT storeFailed(error); } ///< See storeFailed().
 
 Q_SIGNALS:
     /// Emitted for changes by the user and by the sync service.
@@ -43,6 +44,8 @@ Q_SIGNALS:
     /// Emitted immediately after a user action. Changes by the sync service are read in the background and
     /// reported at most ten times per second.
     void viewStateChanged(const daybook::ViewState &state);
+    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
+    void storeFailed(const daybook::Error &error);
 
 private:
     bool hasLongQueue() const;

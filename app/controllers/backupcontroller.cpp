@@ -1,19 +1,14 @@
 #include "app/controllers/backupcontroller.h"
 
-#include "app/controllers/accountsession.h"
-#include "app/controllers/downloadwaiter.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/oldfiles.h"
 #include "app/profile/restore.h"
 #include "sync/internal/widgets/savefiledialog.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/backup/restoredialog.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
 
 #include <DaybookSync/Backup>
-#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/LostRecords>
 #include <DaybookSync/SnapshotFolder>
 
@@ -27,20 +22,12 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-BackupController::BackupController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
-                                   const MainWindowActions &actions, ResultMessage &message, QWidget &window,
-                                   QObject *parent)
-    : QObject(parent),
-      m_paths(std::move(paths)),
-      m_session(session),
-      m_download(download),
-      m_message(message),
-      m_window(window)
+BackupController::BackupController(const ControllerContext &context) : m_context(context)
 {
-    connect(actions.backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
-    connect(actions.restore, &QAction::triggered, this, [this] {
+    connect(context.actions.backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
+    connect(context.actions.restore, &QAction::triggered, this, [this] {
         if (!isBusy())
-            m_download.runAfterDownload([this] { openRestoreDialog(); });
+            m_context.download.runAfterDownload([this] { openRestoreDialog(); });
     });
 }
 
@@ -53,29 +40,29 @@ void BackupController::chooseBackupFile()
     if (isBusy())
         return;
     QStringList name = {
-        u"daybook"_s, m_session.account().username,
-        toUtcDateTime(m_session.store().handle().clock->now()).toLocalTime().date().toString(Qt::ISODate)};
+        u"daybook"_s, m_context.session.account().username,
+        toUtcDateTime(m_context.store.handle().clock->now()).toLocalTime().date().toString(Qt::ISODate)};
     name.removeAll(QString());
-    openSaveFileDialog(&m_window, tr("Back Up Entries"), {tr("Daybook backups (*.daybook)")}, name.join(u'-'),
-                       [this](const QString &path) { backUp(path); });
+    openSaveFileDialog(&m_context.window, tr("Back Up Entries"), {tr("Daybook backups (*.daybook)")},
+                       name.join(u'-'), [this](const QString &path) { backUp(path); });
 }
 
 void BackupController::backUp(const QString &path)
 {
-    auto *dialog = new ProgressDialog(tr("Back Up Entries"), tr("Backing up…"), &m_window);
+    auto *dialog = new ProgressDialog(tr("Back Up Entries"), tr("Backing up…"), &m_context.window);
     m_progressDialog.reset(dialog);
     dialog->setWindowModality(Qt::WindowModal);
-    m_jobs.run([database = m_session.store().handle(),
+    m_jobs.run([database = m_context.store.handle(),
                 path](const Progress &progress) { return writeBackup(database, path, progress); },
                [this, path](const Result<qint64> &count, bool) {
                    m_progressDialog.reset();
                    if (count)
-                       m_message.showSaved(
+                       m_context.message.showSaved(
                            tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count))
                                .arg(QDir::toNativeSeparators(path)),
                            QFileInfo(path).path());
                    else if (count.error().kind != ErrorKind::Canceled)
-                       m_message.showWarning(errorText(count.error()));
+                       m_context.message.showWarning(errorText(count.error()));
                },
                [this](const Progress::Value &progress) {
                    if (m_progressDialog)
@@ -87,11 +74,12 @@ void BackupController::backUp(const QString &path)
 void BackupController::openRestoreDialog()
 {
     auto *dialog = new RestoreDialog(
-        listCopies(m_paths.databasePath(), AutomaticBackup(m_paths, m_session.account()).ownFolder()) +
-            listSnapshots(oldDatabasePath(m_paths)),
-        &m_window);
+        listCopies(m_context.paths.databasePath(),
+                   AutomaticBackup(m_context.paths, m_context.session.account()).ownFolder()) +
+            listSnapshots(oldDatabasePath(m_context.paths)),
+        &m_context.window);
     m_restoreDialog.reset(dialog);
-    if (const auto trackers = m_session.store().trackers())
+    if (const auto trackers = m_context.store.trackers())
         dialog->setTrackers(*trackers);
     connect(dialog, &RestoreDialog::restoreRequested, this,
             [this, dialog](const RestoreRequest &request) { restore(request, dialog); });
@@ -103,14 +91,12 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
 {
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
-    m_jobs.run([database = m_session.store().handle(),
+    m_jobs.run([database = m_context.store.handle(),
                 request](const Progress &progress) { return restoreAccount(database, request, progress); },
                [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
                                                                bool isCanceled) {
-                   if (!isPreview)
-                       m_session.database()
-                           .internals()
-                           .reloadRecords(); // A failed restore may have written some records.
+                   if (!isPreview) // A failed restore may have written some records.
+                       m_context.database.internals().reloadRecords();
                    if (receiver && !(isPreview && isCanceled))
                        receiver->setResult(report);
                },

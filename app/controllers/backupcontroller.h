@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/profile/profilepaths.h"
+#include "app/controllers/controllercontext.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
@@ -8,12 +8,8 @@
 
 namespace daybook {
 
-class AccountSession;
-class DownloadWaiter;
 class ProgressDialog;
 class RestoreDialog;
-class ResultMessage;
-struct MainWindowActions;
 
 /// Carries out Back Up and Restore for one account.
 ///
@@ -23,10 +19,7 @@ class BackupController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    BackupController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
-                     const MainWindowActions &actions, ResultMessage &message, QWidget &window,
-                     QObject *parent = nullptr);
+    explicit BackupController(const ControllerContext &context);
 
 private:
     bool isBusy() const;
@@ -35,11 +28,7 @@ private:
     void openRestoreDialog();
     void restore(const RestoreRequest &request, RestoreDialog *dialog);
 
-    ProfilePaths m_paths;
-    AccountSession &m_session;
-    DownloadWaiter &m_download;
-    ResultMessage &m_message;
-    QWidget &m_window;
+    const ControllerContext &m_context;
     DialogPointer<ProgressDialog> m_progressDialog;
     DialogPointer<RestoreDialog> m_restoreDialog;
     JobQueue m_jobs;

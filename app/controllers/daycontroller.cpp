@@ -2,44 +2,33 @@
 
 #include "app/controllers/entrycontroller.h"
 #include "models/calendar/datetimeformat.h"
-#include "models/store/entrystore.h"
 #include "sync/internal/textsearch.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/trackerdialog.h"
 #include "ui/entries/daygriddialog.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/subjects/habit/habitcalendar.h"
 
 #include <QAction>
 
 namespace daybook {
 
-DayController::DayController(EntryStore &store, const MainWindowActions &actions, const AccountState &state,
-                             PageArea &pages, ResultMessage &message, QWidget &window,
-                             EntryController &entries, QObject *parent)
-    : QObject(parent),
-      m_store(store),
-      m_state(state),
-      m_pages(pages),
-      m_message(message),
-      m_window(window),
+DayController::DayController(const ControllerContext &context, EntryController &entries)
+    : m_context(context),
       m_entries(entries)
 {
-    connect(actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
-    const HabitCalendar *calendar = &pages.entryPage().chart().calendar();
+    connect(context.actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
+    const HabitCalendar *calendar = &context.pages.entryPage().chart().calendar();
     connect(calendar, &HabitCalendar::checkRequested, this, [this](QDate day, bool isChecked) {
-        setChecked(currentTracker(), day, isChecked, m_pages.entryPage().labelFilter());
+        setChecked(m_context.pages.currentTracker(), day, isChecked,
+                   m_context.pages.entryPage().labelFilter());
     });
-    connect(&pages, &PageArea::dayCheckRequested, this,
+    connect(&context.pages, &PageArea::dayCheckRequested, this,
             [this](const RecordId &id, QDate day, bool isChecked) {
-                setChecked(m_state.trackers().forId(id), day, isChecked);
+                setChecked(m_context.state.trackers().forId(id), day, isChecked);
             });
-    connect(&pages, &PageArea::doseRequested, this,
-            [this](const RecordId &id) { check(m_state.trackers().forId(id), today(), {}); });
+    connect(&context.pages, &PageArea::doseRequested, this,
+            [this](const RecordId &id) { check(m_context.state.trackers().forId(id), today(), {}); });
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
 }
 
@@ -48,42 +37,38 @@ bool DayController::hasUnsavedEdit() const
     return m_grid && m_grid->isVisible() && m_grid->hasUnsavedChanges();
 }
 
-Tracker DayController::currentTracker() const
-{
-    return m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
-}
-
 /// Returns the newest \p limit entries of \p days, oldest first.
 Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days, int limit) const
 {
-    TRY_ASSIGN(QList<Entry> entries, m_store.entries({.trackerId = tracker.id,
-                                                      .from = days.from,
-                                                      .to = days.to,
-                                                      .dayStartHour = m_state.calendar().dayStartHour()},
-                                                     {}, limit));
+    TRY_ASSIGN(QList<Entry> entries,
+               m_context.store.entries({.trackerId = tracker.id,
+                                        .from = days.from,
+                                        .to = days.to,
+                                        .dayStartHour = m_context.state.calendar().dayStartHour()},
+                                       {}, limit));
     std::ranges::reverse(entries);
     return entries;
 }
 
 void DayController::openGrid()
 {
-    const Tracker tracker = currentTracker();
-    const Calendar &calendar = m_state.calendar();
+    const Tracker tracker = m_context.pages.currentTracker();
+    const Calendar &calendar = m_context.state.calendar();
     const auto read = [this, tracker](const DateRange &days, int limit) {
         const auto entries = entriesIn(tracker, days, limit);
         return entries ? *entries : QList<Entry>();
     };
-    m_grid.reset(
-        new DayGridDialog(tracker, calendar, calendar.dayAt(m_store.handle().clock->now()), read, &m_window));
+    m_grid.reset(new DayGridDialog(tracker, calendar, calendar.dayAt(m_context.store.handle().clock->now()),
+                                   read, &m_context.window));
     connect(m_grid.get(), &DayGridDialog::saveRequested, this, [this](const QList<CheckedEntry> &entries) {
-        if (const auto added = m_store.addEntries(entries); !added)
+        if (const auto added = m_context.store.addEntries(entries); !added)
             return m_grid->showError(added.error());
         m_grid->accept();
         QList<EntryFields> fields;
         for (const CheckedEntry &entry : entries)
             fields += entry.fields();
-        m_pages.entryPage().revealEntries(fields);
-        m_message.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
+        m_context.pages.entryPage().revealEntries(fields);
+        m_context.message.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
     });
     m_grid->open();
 }
@@ -91,7 +76,7 @@ void DayController::openGrid()
 /// Returns the day for which an entry with the current time counts.
 QDate DayController::today() const
 {
-    return m_state.calendar().dayOf(withLocalOffset(m_store.handle().clock->now()));
+    return m_context.state.calendar().dayOf(withLocalOffset(m_context.store.handle().clock->now()));
 }
 
 void DayController::setChecked(const Tracker &tracker, QDate day, bool isChecked,
@@ -108,14 +93,14 @@ void DayController::check(const Tracker &tracker, QDate day, const QString &labe
     const TrackerField field = tracker.visibleFields().constFirst();
     EntryFields draft{.recordedAt = day, .label = label};
     if (day == today())
-        draft.recordedAt = withLocalOffset(m_store.handle().clock->now());
+        draft.recordedAt = withLocalOffset(m_context.store.handle().clock->now());
     if (field.type == FieldType::CheckMark)
         draft.setValue(field.key, field.displayed(*Decimal::fromThousandths(1000)));
     else
         draft.setValue(field.key, tracker.defaultValue);
     const auto entry = checkEntry(draft, tracker);
     if (!entry)
-        return m_message.showWarning(TrackerDialog::describe(entry.error()));
+        return m_context.message.showWarning(TrackerDialog::describe(entry.error()));
     m_entries.applyUndoable(
         1, [&entry](EntryStore &store) { return store.addEntries({*entry}); },
         tr("Added an entry to %1.").arg(tracker.title()));
@@ -126,7 +111,7 @@ void DayController::uncheck(const Tracker &tracker, QDate day, const std::option
     constexpr int maxEntries = 2000;
     auto entries = entriesIn(tracker, {day, day}, maxEntries);
     if (!entries)
-        return m_message.showError(entries.error());
+        return m_context.message.showError(entries.error());
     entries->removeIf(
         [&](const Entry &entry) { return label && foldCase(entry.fields.label) != foldCase(*label); });
     m_entries.applyUndoable(
@@ -139,7 +124,7 @@ void DayController::skip(QDate day, bool isSkipped)
 {
     m_entries.applyEdit(1, [&](EntryStore &store) -> Result<void> {
         TRY_ASSIGN(const TrackerList trackers, store.trackers()); // The window may lack the previous skip.
-        Tracker tracker = trackers.forId(currentTracker().id);
+        Tracker tracker = trackers.forId(m_context.pages.currentTracker().id);
         if (isSkipped)
             tracker.skippedDays.insert(day);
         else

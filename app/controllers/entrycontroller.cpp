@@ -1,10 +1,8 @@
 #include "app/controllers/entrycontroller.h"
 
-#include "app/controllers/accountsession.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
@@ -16,11 +14,8 @@
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
 #include "ui/entries/roweditor.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/today/todaypage.h"
@@ -28,7 +23,6 @@
 #include "ui/widgets/prompts.h"
 #include "ui/widgets/undokeyrouter.h"
 
-#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/RecordEditor>
 
 #include <QAction>
@@ -172,24 +166,15 @@ std::optional<EntryFields> newestRevertedEntry(const QList<RecordChange> &change
 
 } // namespace
 
-EntryController::EntryController(AccountSession &session, const MainWindowActions &actions,
-                                 const AccountState &state, PageArea &pages, UndoKeyRouter &undoKeys,
-                                 ResultMessage &message, QWidget &window, QObject *parent)
-    : QObject(parent),
-      m_session(session),
-      m_actions(actions),
-      m_state(state),
-      m_pages(pages),
-      m_browser(pages.entryPage().browser()),
-      m_undoKeys(undoKeys),
-      m_message(message),
-      m_window(window),
-      m_entryActions(actions, m_browser, this)
+EntryController::EntryController(const ControllerContext &context)
+    : m_context(context),
+      m_browser(context.window.browser()),
+      m_entryActions(context.actions, m_browser, this)
 {
-    pages.setLookup(this);
-    connect(&session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
-    connect(&session.database(), &Database::reloaded, this, &EntryController::updateDetails);
-    connect(&state, &AccountState::statusChanged, this, &EntryController::handleStatus);
+    context.pages.setLookup(this);
+    connect(&context.session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
+    connect(&context.database, &Database::reloaded, this, &EntryController::updateDetails);
+    connect(&context.state, &AccountState::statusChanged, this, &EntryController::handleStatus);
     connect(&m_browser, &EntryBrowser::detailsRequested, this, [this](const std::optional<RecordId> &id) {
         m_detailsId = id;
         updateDetails();
@@ -204,9 +189,9 @@ EntryController::~EntryController()
 {
     m_editor.reset(); // It uses this object as its EntryLookup.
     m_conflictDialog.reset();
-    m_pages.setLookup(nullptr);
-    withdrawLabelOffer();    // Its button refers to this object.
-    dismissPrompt(m_window); // It may refer to m_entryActions.
+    m_context.pages.setLookup(nullptr);
+    withdrawLabelOffer();            // Its button refers to this object.
+    dismissPrompt(m_context.window); // It may refer to m_entryActions.
 }
 
 bool EntryController::hasUnsavedEdit() const
@@ -222,7 +207,7 @@ bool EntryController::reportIfFailed(const Result<Value> &result, View &view)
     if (result)
         return true;
     view.showError(errorText(result.error()));
-    Q_EMIT storeFailed(result.error());
+    m_context.session.reportFailure(result.error());
     return false;
 }
 
@@ -230,17 +215,18 @@ bool EntryController::reportIfFailed(const Result<void> &result)
 {
     if (!result && result.error().kind == ErrorKind::Canceled)
         return false; // See showStopped().
-    return reportIfFailed(result, m_message);
+    return reportIfFailed(result, m_context.message);
 }
 
 void EntryController::connectForms()
 {
-    connect(&m_pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
-    connect(&m_pages.entryPage().notice(), &TrackerNotice::entryAnswered, this,
+    connect(&m_context.pages.entryPage().form(), &EntryForm::saveRequested, this,
+            &EntryController::addFromForm);
+    connect(&m_context.pages.entryPage().notice(), &TrackerNotice::entryAnswered, this,
             [this](const RecordId &id, TrackerNotice::EntryAnswer answer) {
-                const auto entry = store().entry(id);
+                const auto entry = m_context.store.entry(id);
                 if (!entry)
-                    m_message.showError(entry.error());
+                    m_context.message.showError(entry.error());
                 else if (answer == TrackerNotice::EntryAnswer::Delete)
                     deleteEntries({id});
                 else if (answer == TrackerNotice::EntryAnswer::ReplaceMeter)
@@ -248,11 +234,11 @@ void EntryController::connectForms()
                 else
                     openEditor(*entry);
             });
-    connect(&m_pages, &PageArea::quickAddRequested, this, &EntryController::addFromToday);
+    connect(&m_context.pages, &PageArea::quickAddRequested, this, &EntryController::addFromToday);
     connect(&m_browser.detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
             [this](const Record &current, const Revision &revision) {
-                if (reportIfFailed(store().restoreRevision(current, revision)))
-                    m_message.clear();
+                if (reportIfFailed(m_context.store.restoreRevision(current, revision)))
+                    m_context.message.clear();
             });
     connect(&m_browser, &EntryBrowser::keepRequested, this, &EntryController::confirmEntries);
     const RowEditor *rowEditor = &m_browser.table().rowEditor();
@@ -280,37 +266,42 @@ void EntryController::connectEntryActions()
                 tr("The unit was corrected."));
         });
     connect(actions, &EntryActions::retryRequested, this,
-            [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
+            [this](const RecordId &id) { reportIfFailed(m_context.database.retry(id)); });
     connect(actions, &EntryActions::undoDeletionRequested, this,
-            [this](const RecordId &id) { reportIfFailed(store().restoreEntries({id})); });
+            [this](const RecordId &id) { reportIfFailed(m_context.store.restoreEntries({id})); });
     connect(actions, &EntryActions::sendAsNewRequested, this,
-            [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
+            [this](const RecordId &id) { reportIfFailed(m_context.store.sendAsNew(id)); });
     connect(actions, &EntryActions::discardRequested, this,
-            [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
-    connect(actions, &EntryActions::failed, &m_message, &InlineMessage::showError);
+            [this](const RecordId &id) { reportIfFailed(m_context.store.discardChange(id)); });
+    connect(actions, &EntryActions::failed, &m_context.message, &InlineMessage::showError);
 }
 
 void EntryController::connectWindowActions()
 {
-    connect(m_actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
-    connect(m_actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
-    for (const QList<QAction *> kinds = m_actions.markAsMenu->actions(); const QAction *action : kinds)
+    connect(m_context.actions.undo, &QAction::triggered, this,
+            [this] { revert(UndoHistory::Direction::Undo); });
+    connect(m_context.actions.redo, &QAction::triggered, this,
+            [this] { revert(UndoHistory::Direction::Redo); });
+    for (const QList<QAction *> kinds = m_context.actions.markAsMenu->actions();
+         const QAction *action : kinds)
         connect(action, &QAction::triggered, this,
                 [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
-    connect(&store(), &EntryStore::recordsChanged, &m_message, &ResultMessage::withdrawUndoOffer);
-    connect(&store(), &EntryStore::recordsChanged, this, &EntryController::withdrawLabelOffer);
-    connect(m_actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
+    connect(&m_context.store, &EntryStore::recordsChanged, &m_context.message,
+            &ResultMessage::withdrawUndoOffer);
+    connect(&m_context.store, &EntryStore::recordsChanged, this, &EntryController::withdrawLabelOffer);
+    connect(m_context.actions.recentlyDeleted, &QAction::triggered, this,
+            &EntryController::openRecentlyDeleted);
 }
 
 void EntryController::connectBulkEdit()
 {
     connect(&m_bulkEdit, &BulkEditJob::recordsChanged, this,
-            [this] { m_session.database().internals().reloadRecords(); });
+            [this] { m_context.database.internals().reloadRecords(); });
     connect(&m_bulkEdit, &BulkEditJob::finished, this,
             [this](const Result<void> &result, const UndoHistory &history) {
-                m_session.updateViewState();
-                store().restoreUndoHistory(history);
-                m_session.database().internals().reloadRecords();
+                m_context.session.updateViewState();
+                m_context.store.restoreUndoHistory(history);
+                m_context.database.internals().reloadRecords();
                 if (!m_bulkEdit.isBusy())
                     m_bulkEditProgress.reset();
                 m_bulkEditHandlers.takeFirst()(result);
@@ -321,9 +312,9 @@ void EntryController::connectBulkEdit()
         if (m_bulkEditProgress)
             m_bulkEditProgress->setFraction(fraction);
     });
-    connect(&store(), &EntryStore::undoStateChanged, this, [this] {
-        m_nextSteps = {makeLargeList(store().changesToRevert(UndoHistory::Direction::Undo)),
-                       makeLargeList(store().changesToRevert(UndoHistory::Direction::Redo))};
+    connect(&m_context.store, &EntryStore::undoStateChanged, this, [this] {
+        m_nextSteps = {makeLargeList(m_context.store.changesToRevert(UndoHistory::Direction::Undo)),
+                       makeLargeList(m_context.store.changesToRevert(UndoHistory::Direction::Redo))};
     });
 }
 
@@ -333,36 +324,36 @@ void EntryController::showStopped()
     if (m_deletedDialog)
         m_deletedDialog->showStatus(text);
     // Offer Undo only if the edit has added a step. A stopped undo leaves a step to redo instead.
-    const UndoState state = store().undoState();
+    const UndoState state = m_context.store.undoState();
     if (state != m_undoStateBeforeBulkEdit && state.undoRecordCount > 1 && !state.redo)
-        m_message.showUndoable(
+        m_context.message.showUndoable(
             tr("The task was stopped, but it had already changed or deleted %Ln record(s).", nullptr,
                static_cast<int>(state.undoRecordCount)));
     else
-        m_message.showSuccess(text);
+        m_context.message.showSuccess(text);
 }
 
 void EntryController::addFromForm(const CheckedEntry &entry)
 {
-    EntryPage &page = m_pages.entryPage();
-    const auto id = store().addEntry(entry);
+    EntryPage &page = m_context.pages.entryPage();
+    const auto id = m_context.store.addEntry(entry);
     if (!reportIfFailed(id, page.form()))
         return;
-    m_message.clear();
-    m_undoKeys.routeToWindow();
+    m_context.message.clear();
+    m_context.window.undoKeys().routeToWindow();
     page.showPeriodOf({entry.fields()});
     if (!page.finishAdding(*id))
-        m_message.showSuccess(tr("The entry was saved, but the current filter hides it."));
+        m_context.message.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
 void EntryController::addFromToday(const CheckedEntry &entry)
 {
-    TodayPage &page = *m_pages.todayPage();
-    if (!reportIfFailed(store().addEntry(entry), page))
+    TodayPage &page = *m_context.pages.todayPage();
+    if (!reportIfFailed(m_context.store.addEntry(entry), page))
         return;
     page.entryAdded();
-    m_message.showUndoable(
-        tr("Added an entry to %1.").arg(m_state.trackers().forId(entry.fields().trackerId).title()));
+    m_context.message.showUndoable(
+        tr("Added an entry to %1.").arg(m_context.state.trackers().forId(entry.fields().trackerId).title()));
 }
 
 void EntryController::saveRowEdit(const EntryFields &draft)
@@ -377,10 +368,10 @@ void EntryController::saveRowEdit(const EntryFields &draft)
     } else if (checked->question()) {
         if (moveRowEditToDialog())
             m_editor->save(); // Shows the question.
-    } else if (reportIfFailed(store().editEntry(original, *checked), rowEditor)) {
+    } else if (reportIfFailed(m_context.store.editEntry(original, *checked), rowEditor)) {
         rowEditor.close();
-        m_message.clear();
-        m_undoKeys.routeToWindow();
+        m_context.message.clear();
+        m_context.window.undoKeys().routeToWindow();
     }
 }
 
@@ -397,15 +388,19 @@ bool EntryController::moveRowEditToDialog()
     return true;
 }
 
-void EntryController::openEditor(const Entry &entry) { openEditorWithTrackers(entry, m_state.trackers()); }
+void EntryController::openEditor(const Entry &entry)
+{
+    openEditorWithTrackers(entry, m_context.state.trackers());
+}
 
 void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerList &trackers)
 {
     if (m_editor)
         return;
-    auto *editor = new EntryEditDialog(entry, trackers, this, *store().handle().clock, &m_window);
+    auto *editor =
+        new EntryEditDialog(entry, trackers, this, *m_context.store.handle().clock, &m_context.window);
     m_editor.reset(editor);
-    auto *record = new RecordEditor(&m_session.database(), editor);
+    auto *record = new RecordEditor(&m_context.database, editor);
     record->setRecord(entry.toRecord());
     // The inputs depend on each other, so the dialog follows another device only while none has changed.
     connect(record, &RecordEditor::changed, editor, [editor, record] {
@@ -413,23 +408,24 @@ void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerLi
             !latest.id.isNull() && editor->isVisible() && !editor->hasUnsavedChanges())
             editor->setEntry(Entry::from(latest));
     });
-    connect(
-        editor, &EntryEditDialog::saveRequested, this, [this, editor, record](const CheckedEntry &edited) {
-            const Entry original = editor->entry();
-            const auto submit = [record, original, edited] {
-                record->setRecord(original.toRecord());
-                record->setFields(edited.fields());
-                return record->submit() ? Result<void>() : record->error();
-            };
-            if (!reportIfFailed(store().editWithTracker(editor->inputs().trackerToSave(), submit), *editor))
-                return;
-            m_message.clear();
-            if (edited.fields().recordedAt != original.fields.recordedAt)
-                m_pages.entryPage().showPeriodOf({edited.fields()});
-            if (edited.fields().label != original.fields.label)
-                findPaymentsToLabel(edited.fields());
-            editor->accept();
-        });
+    connect(editor, &EntryEditDialog::saveRequested, this,
+            [this, editor, record](const CheckedEntry &edited) {
+                const Entry original = editor->entry();
+                const auto submit = [record, original, edited] {
+                    record->setRecord(original.toRecord());
+                    record->setFields(edited.fields());
+                    return record->submit() ? Result<void>() : record->error();
+                };
+                if (!reportIfFailed(m_context.store.editWithTracker(editor->inputs().trackerToSave(), submit),
+                                    *editor))
+                    return;
+                m_context.message.clear();
+                if (edited.fields().recordedAt != original.fields.recordedAt)
+                    m_context.pages.entryPage().showPeriodOf({edited.fields()});
+                if (edited.fields().label != original.fields.label)
+                    findPaymentsToLabel(edited.fields());
+                editor->accept();
+            });
     editor->open();
 }
 
@@ -445,34 +441,35 @@ void EntryController::openConflictDialog(const RecordConflict &conflict)
 {
     if (m_conflictDialog)
         return;
-    auto *dialog = new ConflictDialog(conflict, m_state.trackers(), &m_window);
+    auto *dialog = new ConflictDialog(conflict, m_context.state.trackers(), &m_context.window);
     m_conflictDialog.reset(dialog);
     connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
     connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
     dialog->open();
-    dialog->setConflictCount(m_state.status().entryCounts.conflicts);
+    dialog->setConflictCount(m_context.state.status().entryCounts.conflicts);
 }
 
 void EntryController::resolveConflict(const ConflictResolution &resolution)
 {
     m_isResolving = true;
-    const Result<void> result = store().resolveConflict(resolution);
+    const Result<void> result = m_context.store.resolveConflict(resolution);
     m_isResolving = false;
     if (!reportIfFailed(result, *m_conflictDialog.get())) {
         updateDetails(); // Another process may have changed the entry.
         return;
     }
-    m_message.clear();
+    m_context.message.clear();
     m_conflictDialog->accept();
 }
 
 void EntryController::resolveAllConflicts(KeptVersion kept)
 {
-    m_message.clear();
-    applyEdit(m_session.recentViewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
-        TRY(target.resolveAllConflicts(kept));
-        return {};
-    });
+    m_context.message.clear();
+    applyEdit(m_context.session.recentViewState().entryCounts.conflicts,
+              [kept](EntryStore &target) -> Result<void> {
+                  TRY(target.resolveAllConflicts(kept));
+                  return {};
+              });
 }
 
 void EntryController::deleteEntries(const QList<RecordId> &ids)
@@ -497,7 +494,7 @@ void EntryController::changeLabel(const QList<RecordId> &ids, const QString &lab
             constexpr qsizetype maxComparedEntries = 100;
             if (!reportIfFailed(result) || ids.isEmpty() || ids.size() > maxComparedEntries)
                 return;
-            const auto entries = readEntries(store(), ids);
+            const auto entries = readEntries(m_context.store, ids);
             if (!entries || entries->isEmpty())
                 return;
             const EntryFields &first = entries->first().fields;
@@ -513,11 +510,11 @@ void EntryController::changeLabel(const QList<RecordId> &ids, const QString &lab
 void EntryController::findPaymentsToLabel(const EntryFields &labeled)
 {
     withdrawLabelOffer();
-    const Tracker tracker = m_state.trackers().forId(labeled.trackerId);
+    const Tracker tracker = m_context.state.trackers().forId(labeled.trackerId);
     if (labeled.label.isEmpty() || !tracker.spendingField() || payeeKey(labeled).isEmpty())
         return;
     m_payeeJobs.run(
-        [database = store().handle(), labeled](const Progress &progress) -> Result<QList<RecordId>> {
+        [database = m_context.store.handle(), labeled](const Progress &progress) -> Result<QList<RecordId>> {
             TRY_ASSIGN(const auto reader, RecordReader::open(database));
             return unlabeledPaymentsLike(*reader, labeled, progress);
         },
@@ -535,7 +532,7 @@ void EntryController::offerLabel(const QList<RecordId> &ids, const EntryFields &
     m_labelOfferText =
         tr("Label %Ln other payment(s) to “%1” as “%2”?", nullptr, static_cast<int>(ids.size()))
             .arg(payee, label);
-    m_message.showWithButton(m_labelOfferText, tr("Label All"), [this, ids, payee, label] {
+    m_context.message.showWithButton(m_labelOfferText, tr("Label All"), [this, ids, payee, label] {
         applyUndoable(
             ids.size(), [ids, label](EntryStore &target) { return target.setMissingLabel(ids, label); },
             tr("The other payments to “%1” were labeled as “%2”.").arg(payee, label));
@@ -547,14 +544,14 @@ void EntryController::withdrawLabelOffer()
 {
     m_payeeJobs.abandonAll();
     const QString text = std::exchange(m_labelOfferText, {});
-    if (!text.isEmpty() && m_message.text() == text)
-        m_message.clear();
+    if (!text.isEmpty() && m_context.message.text() == text)
+        m_context.message.clear();
 }
 
 void EntryController::setPaymentKind(PaymentKind kind)
 {
     const QList<RecordId> ids = m_browser.table().selectedIds();
-    const Tracker tracker = m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
+    const Tracker tracker = m_context.pages.currentTracker();
     const auto count = static_cast<int>(ids.size());
     applyUndoable(
         ids.size(),
@@ -566,12 +563,13 @@ void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edi
 {
     QList<RecordChange> lastStep;
     if (entryCount <= BulkEditJob::maxSynchronousEntries)
-        lastStep = store().changesToRevert(UndoHistory::Direction::Undo);
+        lastStep = m_context.store.changesToRevert(UndoHistory::Direction::Undo);
     const auto earlier = makeLargeList(std::move(lastStep));
     applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
         // An edit that changes nothing adds no undo step.
-        if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != *earlier)
-            m_message.showUndoable(text);
+        if (reportIfFailed(result) &&
+            m_context.store.changesToRevert(UndoHistory::Direction::Undo) != *earlier)
+            m_context.message.showUndoable(text);
     });
 }
 
@@ -586,12 +584,12 @@ void EntryController::moveEntries(const QList<RecordId> &ids, const QList<Tracke
 void EntryController::revert(UndoHistory::Direction direction)
 {
     const bool isUndo = direction == UndoHistory::Direction::Undo;
-    const UndoState state = store().undoState();
+    const UndoState state = m_context.store.undoState();
     // The edit composes the text and finds the entry, because both read every change.
     const auto text = std::make_shared<QString>();
     const auto entry = std::make_shared<std::optional<EntryFields>>();
     const auto edit = [direction, isUndo, text, entry,
-                       locale = m_window.locale()](EntryStore &target) -> Result<void> {
+                       locale = m_context.window.locale()](EntryStore &target) -> Result<void> {
         const QList<RecordChange> changes = target.changesToRevert(direction);
         TRY(isUndo ? target.undo() : target.redo());
         TRY_ASSIGN(const TrackerList trackers,
@@ -605,7 +603,7 @@ void EntryController::revert(UndoHistory::Direction direction)
         if (!reportIfFailed(result))
             return;
         if (entry->has_value())
-            m_pages.entryPage().showPeriodOf({entry->value()});
+            m_context.pages.entryPage().showPeriodOf({entry->value()});
         showReverted(*text, direction);
     });
 }
@@ -613,19 +611,20 @@ void EntryController::revert(UndoHistory::Direction direction)
 /// Confirms an undo or a redo with \p text. Offers Redo after an undo.
 void EntryController::showReverted(const QString &text, UndoHistory::Direction direction)
 {
-    m_session.updateViewState();
-    m_undoState = store().undoState();
+    m_context.session.updateViewState();
+    m_undoState = m_context.store.undoState();
     m_revertedText = text;
-    m_undoKeys.routeToWindow();
+    m_context.window.undoKeys().routeToWindow();
     if (direction == UndoHistory::Direction::Undo && m_undoState.redo)
-        m_message.showWithButton(m_revertedText, tr("Redo"), [redo = m_actions.redo] { redo->trigger(); });
+        m_context.message.showWithButton(m_revertedText, tr("Redo"),
+                                         [redo = m_context.actions.redo] { redo->trigger(); });
     else
-        m_message.showSuccess(m_revertedText);
+        m_context.message.showSuccess(m_revertedText);
 }
 
 void EntryController::openRecentlyDeleted()
 {
-    m_deletedDialog.reset(new RecentlyDeletedDialog(&m_window));
+    m_deletedDialog.reset(new RecentlyDeletedDialog(&m_context.window));
     connect(m_deletedDialog.get(), &RecentlyDeletedDialog::restoreRequested, this,
             &EntryController::restoreEntries);
     connect(m_deletedDialog.get(), &QDialog::finished, &m_deletedEntryJobs, &JobQueue::abandonAll);
@@ -638,7 +637,7 @@ void EntryController::loadDeletedEntries()
     using Contents = std::pair<QList<RecentlyDeletedDialog::Group>, TrackerList>;
     m_deletedEntryJobs.abandonAll();
     m_deletedEntryJobs.run(
-        [database = store().handle()](const Progress &progress) -> Result<Contents> {
+        [database = m_context.store.handle()](const Progress &progress) -> Result<Contents> {
             TRY_ASSIGN(const auto reader, EntryStore::open(database));
             TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name, progress));
             TRY_ASSIGN(const auto trackers, reader->trackers());
@@ -674,26 +673,26 @@ void EntryController::restoreEntries(const QList<RecordId> &ids)
 
 void EntryController::showPeriodOf(const QList<RecordId> &ids)
 {
-    const auto entries = readEntries(store(), ids);
+    const auto entries = readEntries(m_context.store, ids);
     if (!entries) // The table reports read errors.
         return;
     QList<EntryFields> fields;
     for (const Entry &entry : *entries)
         fields += entry.fields;
-    m_pages.entryPage().showPeriodOf(fields);
+    m_context.pages.entryPage().showPeriodOf(fields);
 }
 
 void EntryController::confirmDiscard(const RecordId &id)
 {
-    if (const auto record = store().record(id))
+    if (const auto record = m_context.store.record(id))
         m_entryActions.confirmDiscard(*record);
     else
-        m_message.showError(record.error());
+        m_context.message.showError(record.error());
 }
 
 void EntryController::retryRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session.recentViewState().entryCounts.needAttention,
+    applyEdit(m_context.session.recentViewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.retryRejectedChanges(errorCode));
                   return {};
@@ -702,7 +701,7 @@ void EntryController::retryRejectedChanges(const QString &errorCode)
 
 void EntryController::discardRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session.recentViewState().entryCounts.needAttention,
+    applyEdit(m_context.session.recentViewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.discardRejectedChanges(errorCode));
                   return {};
@@ -714,28 +713,29 @@ void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &e
     if (!onFinished)
         onFinished = [this](const Result<void> &result) { reportIfFailed(result); };
     if (entryCount <= BulkEditJob::maxSynchronousEntries) {
-        onFinished(edit(store()));
+        onFinished(edit(m_context.store));
         return;
     }
     if (!m_bulkEdit.isBusy())
-        m_undoStateBeforeBulkEdit = store().undoState();
-    m_bulkEditProgress.reset(new ProgressDialog(m_window.windowTitle(), tr("Changing entries…"), &m_window));
+        m_undoStateBeforeBulkEdit = m_context.store.undoState();
+    m_bulkEditProgress.reset(
+        new ProgressDialog(m_context.window.windowTitle(), tr("Changing entries…"), &m_context.window));
     connect(m_bulkEditProgress.get(), &QProgressDialog::canceled, &m_bulkEdit, &BulkEditJob::cancel);
     m_bulkEditHandlers += onFinished;
-    m_bulkEdit.start(store(), edit);
-    m_session.updateViewState();
+    m_bulkEdit.start(m_context.store, edit);
+    m_context.session.updateViewState();
 }
 
 QStringList EntryController::labels(const RecordId &trackerId) const
 {
-    const auto found = recentLabels(store(), trackerId, maxLabelSuggestions);
+    const auto found = recentLabels(m_context.store, trackerId, maxLabelSuggestions);
     return found ? *found : QStringList();
 }
 
 AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                                  const RecordId &excludedId) const
 {
-    const auto found = store().adjacentEntries(tracker, time, excludedId);
+    const auto found = m_context.store.adjacentEntries(tracker, time, excludedId);
     return found ? *found : AdjacentEntries();
 }
 
@@ -747,8 +747,8 @@ void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
 
 void EntryController::handleStatus(const ViewState &status)
 {
-    if (status.undo != m_undoState && m_message.text() == m_revertedText)
-        m_message.clear(); // Its Redo button would refer to another step.
+    if (status.undo != m_undoState && m_context.message.text() == m_revertedText)
+        m_context.message.clear(); // Its Redo button would refer to another step.
     if (m_conflictDialog)
         m_conflictDialog->setConflictCount(status.entryCounts.conflicts);
 }
@@ -759,7 +759,7 @@ void EntryController::updateDetails()
         showDetails(std::nullopt);
         return;
     }
-    if (const auto details = store().details(*m_detailsId))
+    if (const auto details = m_context.store.details(*m_detailsId))
         showDetails(*details);
     else if (details.error().kind == ErrorKind::NotFound)
         showDetails(std::nullopt);
@@ -772,7 +772,5 @@ void EntryController::showDetails(const std::optional<RecordDetails> &details)
     if (m_conflictDialog && !m_isResolving)
         m_conflictDialog->setConflict(m_browser.conflict());
 }
-
-EntryStore &EntryController::store() const { return m_session.store(); }
 
 } // namespace daybook

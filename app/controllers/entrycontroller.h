@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "app/jobs/bulkeditjob.h"
 #include "models/subjects/money/payment.h"
 #include "ui/editor/entrylookup.h"
@@ -7,25 +8,15 @@
 #include "ui/presentation/largelist.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <DaybookSync/DatabaseHandle>
-
-#include <QObject>
-
 #include <optional>
 
 namespace daybook {
 
-class AccountSession;
-class AccountState;
 class ConflictDialog;
 class EntryBrowser;
 class EntryEditDialog;
-class PageArea;
 class ProgressDialog;
 class RecentlyDeletedDialog;
-class ResultMessage;
-class UndoKeyRouter;
-struct MainWindowActions;
 struct ViewState;
 
 /// Carries out the commands for the entries of one account: adding, editing, undo, retry and conflict
@@ -39,10 +30,7 @@ class EntryController final : public QObject, public EntryLookup
 public:
     using ResultHandler = std::function<void(const Result<void> &)>;
 
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    EntryController(AccountSession &session, const MainWindowActions &actions, const AccountState &state,
-                    PageArea &pages, UndoKeyRouter &undoKeys, ResultMessage &message, QWidget &window,
-                    QObject *parent = nullptr);
+    explicit EntryController(const ControllerContext &context);
     ~EntryController() override;
 
     /// Returns true if the editor or a row of the table has unsaved input.
@@ -66,10 +54,6 @@ public:
     QStringList labels(const RecordId &trackerId) const override;
     AdjacentEntries adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                     const RecordId &excludedId) const override;
-
-Q_SIGNALS:
-    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
-    void storeFailed(const daybook::Error &error);
 
 private:
     void connectForms();
@@ -111,16 +95,9 @@ private:
     template<typename Value, typename View>
     bool reportIfFailed(const Result<Value> &result, View &view);
     bool reportIfFailed(const Result<void> &result);
-    EntryStore &store() const;
 
-    AccountSession &m_session;
-    const MainWindowActions &m_actions;
-    const AccountState &m_state;
-    PageArea &m_pages;
+    const ControllerContext &m_context;
     EntryBrowser &m_browser;
-    UndoKeyRouter &m_undoKeys;
-    ResultMessage &m_message;
-    QWidget &m_window;
     EntryActions m_entryActions;
     std::optional<RecordId> m_detailsId;     ///< The record that the Sync Details panel shows.
     QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.

@@ -2,10 +2,7 @@
 
 #include "app/controllers/reportcontroller.h"
 #include "models/store/readingquery.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/pages/fieldcomparisondialog.h"
-#include "ui/pages/pagearea.h"
-#include "ui/presentation/accountstate.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -13,25 +10,18 @@
 
 namespace daybook {
 
-FieldComparisonController::FieldComparisonController(DatabaseHandle database,
-                                                     const MainWindowActions &actions,
-                                                     const AccountState &state, const PageArea &pages,
-                                                     QWidget &window, ReportController &reports,
-                                                     QObject *parent)
-    : QObject(parent),
-      m_database(std::move(database)),
-      m_state(state),
-      m_pages(pages),
-      m_window(window),
+FieldComparisonController::FieldComparisonController(const ControllerContext &context,
+                                                     ReportController &reports)
+    : m_context(context),
       m_reports(reports)
 {
-    connect(actions.compare, &QAction::triggered, this, &FieldComparisonController::openDialog);
+    connect(context.actions.compare, &QAction::triggered, this, &FieldComparisonController::openDialog);
 }
 
 void FieldComparisonController::openDialog()
 {
-    m_dialog.reset(
-        new FieldComparisonDialog(*m_database.clock, m_state, m_pages.currentTrackerId(), &m_window));
+    m_dialog.reset(new FieldComparisonDialog(*m_context.store.handle().clock, m_context.state,
+                                             m_context.pages.currentTrackerId(), &m_context.window));
     connect(m_dialog.get(), &FieldComparisonDialog::requestChanged, this, &FieldComparisonController::load);
     connect(m_dialog.get(), &QDialog::finished, &m_jobs, &JobQueue::abandonAll);
     connect(m_dialog.get(), &FieldComparisonDialog::reportRequested, this, [this] {
@@ -50,8 +40,8 @@ void FieldComparisonController::load()
     if (!request)
         return;
     m_jobs.run(
-        [database = m_database, request,
-         now = m_database.clock->now()](const Progress &progress) -> Result<FieldComparison> {
+        [database = m_context.store.handle(), request,
+         now = m_context.store.handle().clock->now()](const Progress &progress) -> Result<FieldComparison> {
             TRY_ASSIGN(const auto reader, RecordReader::open(database));
             return ReadingQuery(*reader, progress).comparison(*request, now);
         },

@@ -1,24 +1,16 @@
 #include "app/controllers/importexportcontroller.h"
 
-#include "app/controllers/accountsession.h"
-#include "app/controllers/downloadwaiter.h"
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
 #include "sync/internal/widgets/savefiledialog.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/undokeyrouter.h"
-
-#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 #include <QClipboard>
@@ -44,30 +36,20 @@ QString draggedFile(const QDropEvent &event)
 
 } // namespace
 
-ImportExportController::ImportExportController(ProfilePaths paths, AccountSession &session,
-                                               DownloadWaiter &download, const MainWindowActions &actions,
-                                               const AccountState &state, PageArea &pages,
-                                               UndoKeyRouter &undoKeys, LeaveConfirmation &leaveConfirmation,
-                                               ResultMessage &message, QWidget &window, QObject *parent)
-    : QObject(parent),
-      m_paths(std::move(paths)),
-      m_session(session),
-      m_download(download),
-      m_state(state),
-      m_pages(pages),
-      m_undoKeys(undoKeys),
-      m_leaveConfirmation(leaveConfirmation),
-      m_message(message),
-      m_window(window),
+ImportExportController::ImportExportController(const ControllerContext &context)
+    : m_context(context),
       m_jobs(this)
 {
-    window.setAcceptDrops(true);
-    window.installEventFilter(this);
-    connect(actions.importEntries, &QAction::triggered, this, &ImportExportController::chooseImportFile);
-    connect(actions.pasteEntries, &QAction::triggered, this, &ImportExportController::importClipboard);
-    connect(actions.exportEntries, &QAction::triggered, this, &ImportExportController::chooseExportScope);
+    context.window.setAcceptDrops(true);
+    context.window.installEventFilter(this);
+    connect(context.actions.importEntries, &QAction::triggered, this,
+            &ImportExportController::chooseImportFile);
+    connect(context.actions.pasteEntries, &QAction::triggered, this,
+            &ImportExportController::importClipboard);
+    connect(context.actions.exportEntries, &QAction::triggered, this,
+            &ImportExportController::chooseExportScope);
     connect(&m_reload, &RefreshScheduler::due, this,
-            [this] { m_session.database().internals().reloadRecords(); });
+            [this] { m_context.database.internals().reloadRecords(); });
 }
 
 bool ImportExportController::eventFilter(QObject *watched, QEvent *event)
@@ -88,7 +70,7 @@ void ImportExportController::chooseImportFile()
 {
     if (activateBusyDialog())
         return;
-    auto *dialog = new QFileDialog(&m_window, tr("Import Entries"));
+    auto *dialog = new QFileDialog(&m_context.window, tr("Import Entries"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("Tables, statements and archives (%1)")
@@ -116,7 +98,7 @@ void ImportExportController::importClipboard()
 {
     const QString text = QGuiApplication::clipboard()->text();
     if (text.trimmed().isEmpty())
-        m_message.showError(tr("The clipboard contains no text."));
+        m_context.message.showError(tr("The clipboard contains no text."));
     else
         requestImport({}, text);
 }
@@ -125,8 +107,8 @@ void ImportExportController::requestImport(const QString &path, const QString &t
 {
     if (activateBusyDialog())
         return;
-    m_mayBeBehind = m_download.mayBeBehind();
-    m_download.runAfterDownload([this, path, text] { openImportDialog(path, text); });
+    m_mayBeBehind = m_context.download.mayBeBehind();
+    m_context.download.runAfterDownload([this, path, text] { openImportDialog(path, text); });
 }
 
 /// Closes the dialog of \p request, whose rows have no ids, and opens it again after a download.
@@ -134,17 +116,19 @@ void ImportExportController::postponeImport(const ImportRequest &request)
 {
     m_importDialog.reset();
     m_mayBeBehind = false;
-    m_download.runAfterLatestChanges([this, path = request.path, text = request.pastedText] {
+    m_context.download.runAfterLatestChanges([this, path = request.path, text = request.pastedText] {
         openImportDialog(path, QString::fromUtf8(text));
     });
 }
 
 void ImportExportController::openImportDialog(const QString &path, const QString &text)
 {
-    const auto trackers = m_session.store().trackers(); // The window can lag behind a download.
-    auto *dialog = new ImportDialog(path, trackers ? *trackers : m_state.trackers(), &m_window);
+    const auto trackers = m_context.store.trackers(); // The window can lag behind a download.
+    auto *dialog =
+        new ImportDialog(path, trackers ? *trackers : m_context.state.trackers(), &m_context.window);
     m_importDialog.reset(dialog);
-    dialog->setPreferredTracker(m_pages.entryPage().browser().filter().trackerId.value_or(RecordId()));
+    dialog->setPreferredTracker(
+        m_context.pages.entryPage().browser().filter().trackerId.value_or(RecordId()));
     if (path.isEmpty())
         dialog->setText(text);
     connect(dialog, &ImportDialog::importRequested, this, &ImportExportController::startImport);
@@ -158,10 +142,10 @@ void ImportExportController::startImport(ImportRequest request)
 {
     request.stopsAtSpreadsheetExport = m_mayBeBehind && !request.writeEntries;
     if (request.writeEntries)
-        m_historyBeforeImport = m_session.store().takeUndoHistory();
+        m_historyBeforeImport = m_context.store.takeUndoHistory();
     m_jobs.cancelAll();
     m_jobs.run(
-        [paths = m_paths, account = m_session.account().id,
+        [paths = m_context.paths, account = m_context.session.account().id,
          request](const Progress &progress) -> Result<ImportReport> {
             ImportReport report = daybook::importFile(paths.database(account), request, progress);
             if (report.importedCount() + report.series.size() > UndoHistory::maxChanges)
@@ -180,7 +164,7 @@ void ImportExportController::startImport(ImportRequest request)
             }
             if (!isPreview) {
                 m_reload.cancel();
-                m_session.database().internals().reloadRecords();
+                m_context.database.internals().reloadRecords();
             }
             ImportReport notStarted;
             notStarted.isWriteRequested = notStarted.isCanceled = true;
@@ -198,7 +182,7 @@ void ImportExportController::finishImport(const ImportReport &report)
 {
     if (m_importDialog)
         m_importDialog->setReport(report);
-    m_leaveConfirmation.dismissIfOutdated();
+    m_context.window.leaveConfirmation().dismissIfOutdated();
     if (report.isWriteRequested)
         recordUndo(report);
     if (!report.isWritten || report.importedCount() == 0)
@@ -207,8 +191,8 @@ void ImportExportController::finishImport(const ImportReport &report)
         Q_EMIT imported(report.series.first().tracker.id);
     QList<EntryFields> entries = report.oldestEntries.values();
     entries += report.newestEntries.values();
-    m_pages.entryPage().revealEntries(entries);
-    m_undoKeys.routeToWindow();
+    m_context.pages.entryPage().revealEntries(entries);
+    m_context.window.undoKeys().routeToWindow();
 }
 
 void ImportExportController::recordUndo(const ImportReport &report)
@@ -218,7 +202,7 @@ void ImportExportController::recordUndo(const ImportReport &report)
         history = {};
     else if (!report.changes.isEmpty())
         history.record(MutationKind::BulkInsert, report.changes);
-    m_session.store().restoreUndoHistory(history);
+    m_context.store.restoreUndoHistory(history);
 }
 
 /// Asks which entries to export if the view is filtered or sorted, or has a selection.
@@ -226,7 +210,7 @@ void ImportExportController::chooseExportScope()
 {
     if (activateBusyDialog())
         return;
-    EntryBrowser &browser = m_pages.entryPage().browser();
+    EntryBrowser &browser = m_context.pages.entryPage().browser();
     const EntryFilter filter = browser.filter();
     const QList<RecordId> selectedIds = browser.table().selectedIds();
     const bool isFiltered =
@@ -235,8 +219,8 @@ void ImportExportController::chooseExportScope()
         chooseExportFile({});
         return;
     }
-    auto *dialog =
-        new ExportScopeDialog({filter, browser.order()}, selectedIds, m_state.trackers(), &m_window);
+    auto *dialog = new ExportScopeDialog({filter, browser.order()}, selectedIds, m_context.state.trackers(),
+                                         &m_context.window);
     m_scopeDialog.reset(dialog);
     connect(dialog, &ExportScopeDialog::scopeChosen, this, &ImportExportController::chooseExportFile);
     dialog->open();
@@ -244,13 +228,13 @@ void ImportExportController::chooseExportScope()
 
 void ImportExportController::chooseExportFile(const ExportScope &scope)
 {
-    const QString &username = m_session.account().username;
+    const QString &username = m_context.session.account().username;
     const QString name = username.isEmpty() ? u"daybook"_s : u"daybook-"_s + username;
     const QStringList filters = {tr("CSV files with all details (*.csv)"),
                                  tr("CSV files for spreadsheets (*.csv)"), tr("JSON files (*.json)")};
     const auto layout = std::make_shared<ExportLayout>(ExportLayout::Complete);
     const QFileDialog *dialog =
-        openSaveFileDialog(&m_window, tr("Export Entries"), filters, name,
+        openSaveFileDialog(&m_context.window, tr("Export Entries"), filters, name,
                            [this, scope, layout](const QString &path) { startExport(path, scope, *layout); });
     connect(dialog, &QFileDialog::filterSelected, this, [layout, filters](const QString &filter) {
         *layout = filter == filters.at(1) ? ExportLayout::Spreadsheet : ExportLayout::Complete;
@@ -259,23 +243,25 @@ void ImportExportController::chooseExportFile(const ExportScope &scope)
 
 void ImportExportController::startExport(const QString &path, const ExportScope &scope, ExportLayout layout)
 {
-    m_exportDialog.reset(new ProgressDialog(tr("Export Entries"), tr("Exporting…"), &m_window));
+    m_exportDialog.reset(new ProgressDialog(tr("Export Entries"), tr("Exporting…"), &m_context.window));
     connect(m_exportDialog.get(), &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
     m_jobs.cancelAll();
     m_jobs.run(
-        [paths = m_paths, account = m_session.account().id, path, scope, layout](const Progress &progress) {
+        [paths = m_context.paths, account = m_context.session.account().id, path, scope,
+         layout](const Progress &progress) {
             return exportEntries(paths.database(account), scope, path, ExistingFile::Replace, progress,
                                  layout);
         },
         [this, path](const Result<qint64> &count, bool) {
             m_exportDialog.reset();
-            m_leaveConfirmation.dismissIfOutdated();
+            m_context.window.leaveConfirmation().dismissIfOutdated();
             if (count)
-                m_message.showSaved(tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count))
-                                        .arg(QDir::toNativeSeparators(path)),
-                                    path);
+                m_context.message.showSaved(
+                    tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count))
+                        .arg(QDir::toNativeSeparators(path)),
+                    path);
             else if (count.error().kind != ErrorKind::Canceled)
-                m_message.showError(count.error());
+                m_context.message.showError(count.error());
         },
         [this](const Progress::Value &progress) {
             if (!m_exportDialog)

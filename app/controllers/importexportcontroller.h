@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/profile/profilepaths.h"
+#include "app/controllers/controllercontext.h"
 #include "models/export/exporter.h"
 #include "models/import/types/importtypes.h"
 #include "sync/internal/widgets/refreshscheduler.h"
@@ -8,20 +8,10 @@
 
 #include <DaybookSync/UndoHistory>
 
-#include <QObject>
-
 namespace daybook {
 
-class AccountSession;
-class AccountState;
-class DownloadWaiter;
 class ImportDialog;
-class LeaveConfirmation;
-class PageArea;
 class ProgressDialog;
-class ResultMessage;
-class UndoKeyRouter;
-struct MainWindowActions;
 
 /// Carries out Import, Paste and Export for one account, and imports files that are dropped on the window.
 ///
@@ -32,11 +22,7 @@ class ImportExportController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    ImportExportController(ProfilePaths paths, AccountSession &session, DownloadWaiter &download,
-                           const MainWindowActions &actions, const AccountState &state, PageArea &pages,
-                           UndoKeyRouter &undoKeys, LeaveConfirmation &leaveConfirmation,
-                           ResultMessage &message, QWidget &window, QObject *parent = nullptr);
+    explicit ImportExportController(const ControllerContext &context);
 
     /// Opens the import dialog with a preview of the file \p path, after the account is downloaded.
     void importFile(const QString &path) { requestImport(path, {}); }
@@ -65,15 +51,7 @@ private:
     void chooseExportFile(const ExportScope &scope);
     void startExport(const QString &path, const ExportScope &scope, ExportLayout layout);
 
-    ProfilePaths m_paths;
-    AccountSession &m_session;
-    DownloadWaiter &m_download;
-    const AccountState &m_state;
-    PageArea &m_pages;
-    UndoKeyRouter &m_undoKeys;
-    LeaveConfirmation &m_leaveConfirmation;
-    ResultMessage &m_message;
-    QWidget &m_window;
+    const ControllerContext &m_context;
     /// The undo history from before the running import. Keeping it apart lets recordUndo() record the
     /// import before any edit that the user made in the meantime.
     UndoHistory m_historyBeforeImport;

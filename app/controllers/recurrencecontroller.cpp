@@ -1,12 +1,7 @@
 #include "app/controllers/recurrencecontroller.h"
 
 #include "app/controllers/entrycontroller.h"
-#include "models/store/entrystore.h"
-#include "ui/actions/mainwindowactions.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 #include "ui/recurring/dueitemdialog.h"
 #include "ui/recurring/recurrenceeditdialog.h"
@@ -16,22 +11,18 @@
 
 namespace daybook {
 
-RecurrenceController::RecurrenceController(EntryStore &store, const MainWindowActions &actions,
-                                           const AccountState &state, PageArea &pages, ResultMessage &message,
-                                           QWidget &window, EntryController &entries, QObject *parent)
-    : QObject(parent),
-      m_store(store),
-      m_state(state),
-      m_pages(pages),
-      m_message(message),
-      m_window(window),
+RecurrenceController::RecurrenceController(const ControllerContext &context, EntryController &entries)
+    : m_context(context),
       m_entries(entries)
 {
-    connect(actions.recurringEntries, &QAction::triggered, this, &RecurrenceController::openList);
-    connect(&pages, &PageArea::dueCommandChosen, this, &RecurrenceController::run);
+    connect(context.actions.recurringEntries, &QAction::triggered, this, &RecurrenceController::openList);
+    connect(&context.pages, &PageArea::dueCommandChosen, this, &RecurrenceController::run);
 }
 
-QDate RecurrenceController::today() const { return m_state.calendar().dayAt(m_store.handle().clock->now()); }
+QDate RecurrenceController::today() const
+{
+    return m_context.state.calendar().dayAt(m_context.store.handle().clock->now());
+}
 
 void RecurrenceController::run(DueItemList::Command command, const QList<DueItem> &items)
 {
@@ -55,41 +46,42 @@ void RecurrenceController::add(const QList<DueItem> &items)
     QList<CheckedEntry> entries;
     QList<EntryFields> fields;
     for (const DueItem &item : items) {
-        const Tracker tracker = m_state.trackers().forId(item.entry.trackerId);
+        const Tracker tracker = m_context.state.trackers().forId(item.entry.trackerId);
         const auto entry = checkEntry(item.entry, tracker);
         if (!entry)
-            return m_message.showWarning(tr("A due entry no longer fits “%1” (%2). Choose Edit, or skip it.")
-                                             .arg(tracker.title(), entry.error().detail));
+            return m_context.message.showWarning(
+                tr("A due entry no longer fits “%1” (%2). Choose Edit, or skip it.")
+                    .arg(tracker.title(), entry.error().detail));
         entries += *entry;
         fields += entry->fields();
     }
     m_entries.applyUndoable(
         entries.size(), [entries](EntryStore &store) { return store.addEntries(entries); },
         tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
-    m_pages.entryPage().revealEntries(fields);
+    m_context.pages.entryPage().revealEntries(fields);
 }
 
 void RecurrenceController::editAndAdd(const DueItem &item)
 {
-    m_itemDialog.reset(new DueItemDialog(item, m_state.trackers(), today(), &m_window));
+    m_itemDialog.reset(new DueItemDialog(item, m_context.state.trackers(), today(), &m_context.window));
     connect(m_itemDialog.get(), &DueItemDialog::addRequested, this, [this](const CheckedEntry &entry) {
-        const auto added = m_store.addEntry(entry);
+        const auto added = m_context.store.addEntry(entry);
         if (!added && added.error().kind == ErrorKind::Stale)
             return m_itemDialog->showMessage(
                 tr("This entry is no longer due. Cancel, and check the list of entries."));
         if (!added)
             return m_itemDialog->showError(added.error());
         m_itemDialog->accept();
-        m_pages.entryPage().revealEntries({entry.fields()});
-        m_message.showUndoable(tr("%Ln entry(s) added.", nullptr, 1));
+        m_context.pages.entryPage().revealEntries({entry.fields()});
+        m_context.message.showUndoable(tr("%Ln entry(s) added.", nullptr, 1));
     });
     m_itemDialog->open();
 }
 
 void RecurrenceController::openList()
 {
-    m_tracker = m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
-    m_list.reset(new RecurrenceListDialog(&m_window));
+    m_tracker = m_context.pages.currentTracker();
+    m_list.reset(new RecurrenceListDialog(&m_context.window));
     connect(m_list.get(), &RecurrenceListDialog::editRequested, this, &RecurrenceController::openEditor);
     connect(m_list.get(), &RecurrenceListDialog::endRequested, this, [this](const Recurrence &original) {
         Recurrence ended = original;
@@ -108,7 +100,7 @@ void RecurrenceController::openList()
 /// Lists the rules that have not ended. Returns false if there are none.
 bool RecurrenceController::showRules()
 {
-    const auto trackers = m_store.trackers();
+    const auto trackers = m_context.store.trackers();
     if (!trackers) {
         m_list->message().showError(readErrorText(trackers.error()));
         return true;
@@ -124,7 +116,8 @@ bool RecurrenceController::showRules()
 void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
 {
     m_list->message().clear();
-    m_editor.reset(new RecurrenceEditDialog(m_tracker, m_state.trackers(), original, today(), m_list.get()));
+    m_editor.reset(
+        new RecurrenceEditDialog(m_tracker, m_context.state.trackers(), original, today(), m_list.get()));
     connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this, [this](const Recurrence &rule) {
         if (const auto saved = save(rule); !saved)
             m_editor->showError(saved.error());
@@ -137,8 +130,8 @@ void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
 Result<void> RecurrenceController::save(Recurrence rule)
 {
     if (rule.id.isNull())
-        rule.id = m_store.newId();
-    TRY(m_store.saveRecurrence(m_tracker, rule));
+        rule.id = m_context.store.newId();
+    TRY(m_context.store.saveRecurrence(m_tracker, rule));
     showRules();
     return {};
 }

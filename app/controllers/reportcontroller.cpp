@@ -2,11 +2,7 @@
 
 #include "app/jobs/reportloader.h"
 #include "models/export/exporter.h"
-#include "models/store/entrystore.h"
-#include "ui/actions/mainwindowactions.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
 #include "ui/report/reportdialog.h"
 
 #include <QAction>
@@ -14,16 +10,10 @@
 
 namespace daybook {
 
-ReportController::ReportController(EntryStore &store, const MainWindowActions &actions, PageArea &pages,
-                                   ResultMessage &message, QWidget &window, QObject *parent)
-    : QObject(parent),
-      m_store(store),
-      m_pages(pages),
-      m_message(message),
-      m_window(window)
+ReportController::ReportController(const ControllerContext &context) : m_context(context)
 {
-    connect(actions.report, &QAction::triggered, this,
-            [this] { openDialog(m_pages.currentTrackerId(), m_pages.entryPage().period()); });
+    connect(context.actions.report, &QAction::triggered, this,
+            [this] { openDialog(m_context.pages.currentTrackerId(), m_context.pages.entryPage().period()); });
 }
 
 void ReportController::openDialog(const std::optional<RecordId> &trackerId, const Period &period,
@@ -31,19 +21,19 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
 {
     if (m_dialog)
         return;
-    const Result<TrackerList> trackers = m_store.trackers();
-    const Result<AccountSettings> settings = m_store.settings();
+    const Result<TrackerList> trackers = m_context.store.trackers();
+    const Result<AccountSettings> settings = m_context.store.settings();
     if (!trackers || !settings) {
         const Error error = trackers ? settings.error() : trackers.error();
-        m_message.showError(error);
-        Q_EMIT storeFailed(error);
+        m_context.message.showError(error);
+        m_context.session.reportFailure(error);
         return;
     }
     const Calendar calendar(*settings);
     const QList<Tracker> listed = trackers->ordered();
     ReportRequest request{.range = period.range,
                           .paperSize = defaultPaperSize(),
-                          .label = trackerId ? m_pages.entryPage().labelFilter() : std::nullopt,
+                          .label = trackerId ? m_context.pages.entryPage().labelFilter() : std::nullopt,
                           .comparison = comparison};
     const auto isSelected = [&](const Tracker &tracker) {
         if (comparison)
@@ -58,9 +48,10 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
     }
     const Tracker current = trackers->forId(trackerId.value_or(RecordId()));
     m_dialog.reset(new ReportDialog(listed, calendar.withMonthStart(current.monthStartDay),
-                                    calendar.dayAt(m_store.handle().clock->now()), request, &m_window));
+                                    calendar.dayAt(m_context.store.handle().clock->now()), request,
+                                    &m_context.window));
     constexpr int maxLabels = 100;
-    if (const auto labels = trackerId ? recentLabels(m_store, current.id, maxLabels) : QStringList())
+    if (const auto labels = trackerId ? recentLabels(m_context.store, current.id, maxLabels) : QStringList())
         m_dialog->addLabels(*labels);
     connect(m_dialog.get(), &ReportDialog::documentRequested, this,
             [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
@@ -77,7 +68,7 @@ void ReportController::load(const ReportRequest &request, const Calendar &calend
 {
     m_jobs.abandonAll();
     m_jobs.run(
-        [database = m_store.handle(), request, calendar, now = m_store.handle().clock->now()](
+        [database = m_context.store.handle(), request, calendar, now = m_context.store.handle().clock->now()](
             const Progress &progress) { return loadReport(database, request, calendar, now, progress); },
         [this, request](const Result<Document> &document, bool) {
             m_dialog->setDocument(request, document);
@@ -93,8 +84,8 @@ void ReportController::save(const Document &document, const QString &path)
         },
         [this, path](const Result<void> &result, bool) {
             if (finish(result))
-                m_message.showSaved(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)),
-                                    path);
+                m_context.message.showSaved(
+                    tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)), path);
         });
 }
 
@@ -103,7 +94,7 @@ void ReportController::print(const Document &document, const std::shared_ptr<QPr
     m_jobs.run([document, printer](const Progress &progress) { return document->print(*printer, progress); },
                [this](const Result<void> &result, bool) {
                    if (finish(result))
-                       m_message.showSuccess(tr("The report was sent to the printer."));
+                       m_context.message.showSuccess(tr("The report was sent to the printer."));
                });
 }
 
@@ -121,12 +112,12 @@ bool ReportController::finish(const Result<void> &result)
 
 Result<void> ReportController::rememberName(const ReportRequest &request)
 {
-    TRY_ASSIGN(const TrackerList trackers, m_store.trackers());
-    return m_store.transaction([&]() -> Result<void> {
+    TRY_ASSIGN(const TrackerList trackers, m_context.store.trackers());
+    return m_context.store.transaction([&]() -> Result<void> {
         for (const RecordId &id : request.trackerIds) {
             Tracker tracker = trackers.forId(id);
             if (request.name && std::exchange(tracker.person, *request.name) != *request.name)
-                TRY(m_store.saveTracker(tracker));
+                TRY(m_context.store.saveTracker(tracker));
         }
         return {};
     });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "models/calendar/calendar.h"
 #include "models/statistics/fieldcomparison.h"
 #include "sync/internal/widgets/jobqueue.h"
@@ -11,12 +12,8 @@ class QPrinter;
 
 namespace daybook {
 
-class EntryStore;
-class PageArea;
 class ReportDialog;
 class ReportDocument;
-class ResultMessage;
-struct MainWindowActions;
 struct ReportRequest;
 
 /// Opens the report dialog for one account, and loads and saves its reports in the background. Lives on the
@@ -26,18 +23,12 @@ class ReportController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    ReportController(EntryStore &store, const MainWindowActions &actions, PageArea &pages,
-                     ResultMessage &message, QWidget &window, QObject *parent = nullptr);
+    explicit ReportController(const ControllerContext &context);
 
     /// Opens the dialog for \p period. It selects the tracker \p trackerId, or else all trackers that have
     /// entries and are not archived. With \p comparison, it selects the compared trackers instead.
     void openDialog(const std::optional<RecordId> &trackerId, const Period &period,
                     const std::optional<FieldComparisonRequest> &comparison = {});
-
-Q_SIGNALS:
-    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
-    void storeFailed(const daybook::Error &error);
 
 private:
     using Document = std::shared_ptr<const ReportDocument>;
@@ -48,10 +39,7 @@ private:
     bool finish(const Result<void> &result);
     Result<void> rememberName(const ReportRequest &request);
 
-    EntryStore &m_store;
-    PageArea &m_pages;
-    ResultMessage &m_message;
-    QWidget &m_window;
+    const ControllerContext &m_context;
     DialogPointer<ReportDialog> m_dialog; ///< not null while there are jobs
     JobQueue m_jobs;
 };

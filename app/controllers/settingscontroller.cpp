@@ -3,56 +3,43 @@
 #include "app/controllers/backupscheduler.h"
 #include "app/controllers/preferences.h"
 #include "app/platform/autostart.h"
-#include "models/store/entrystore.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/desktopintegration.h"
-#include "ui/mainwindow/resultmessage.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
 
 namespace daybook {
 
-SettingsController::SettingsController(QString dataFolder, EntryStore &store,
-                                       const MainWindowActions &actions, const AccountState &state,
-                                       DesktopIntegration &desktop, BannerArea &banners,
-                                       ResultMessage &message, QWidget &window, Preferences &preferences,
-                                       BackupScheduler &backups, QObject *parent)
-    : QObject(parent),
-      m_dataFolder(std::move(dataFolder)),
-      m_store(store),
-      m_state(state),
-      m_desktop(desktop),
-      m_banners(banners),
-      m_message(message),
-      m_window(window),
-      m_preferences(preferences),
+SettingsController::SettingsController(const ControllerContext &context, BackupScheduler &backups)
+    : m_context(context),
       m_backups(backups)
 {
-    connect(actions.settings, &QAction::triggered, this, &SettingsController::openDialog);
-    connect(&state, &AccountState::trackersChanged, this, &SettingsController::updateReminderOffer);
+    connect(context.actions.settings, &QAction::triggered, this, &SettingsController::openDialog);
+    connect(&context.state, &AccountState::trackersChanged, this, &SettingsController::updateReminderOffer);
 
-    connect(&banners, &BannerArea::reminderOfferAnswered, this, &SettingsController::answerReminderOffer);
+    connect(&context.window.banners(), &BannerArea::reminderOfferAnswered, this,
+            &SettingsController::answerReminderOffer);
 }
 
 void SettingsController::updateReminderOffer()
 {
     const auto reminds = [](const Tracker &tracker) { return tracker.reminder && tracker.isActive(); };
-    const bool isOpen = !m_preferences.isReminderOfferAnswered() && !m_state.status().isTemporaryProfile;
-    m_banners.setReminderOfferVisible(isOpen && std::ranges::any_of(m_state.trackers().listed(), reminds));
+    const bool isOpen =
+        !m_context.preferences.isReminderOfferAnswered() && !m_context.state.status().isTemporaryProfile;
+    m_context.window.banners().setReminderOfferVisible(
+        isOpen && std::ranges::any_of(m_context.state.trackers().listed(), reminds));
 }
 
 void SettingsController::answerReminderOffer(bool isAccepted)
 {
     if (isAccepted) {
-        m_desktop.setOptions({.showsNotifications = true, .keepsRunning = true});
-        if (const auto saved = setStartsAtLogin(m_dataFolder, true); !saved)
-            return m_message.showError(loginErrorText(saved.error()));
+        m_context.window.desktop().setOptions({.showsNotifications = true, .keepsRunning = true});
+        if (const auto saved = setStartsAtLogin(m_context.paths.path(), true); !saved)
+            return m_context.message.showError(loginErrorText(saved.error()));
     }
-    m_preferences.setReminderOfferAnswered();
+    m_context.preferences.setReminderOfferAnswered();
     updateReminderOffer();
 }
 
@@ -63,15 +50,16 @@ QString SettingsController::loginErrorText(const Error &error)
 
 void SettingsController::openDialog()
 {
-    const DesktopIntegration::Options options = m_desktop.options();
-    const DeviceSettings device{m_preferences.theme(), m_preferences.language(), options.showsNotifications,
-                                options.keepsRunning, startsAtLogin(m_dataFolder)};
-    auto *dialog = new SettingsDialog(device, m_state.calendar().settings(), &m_window);
+    const DesktopIntegration::Options options = m_context.window.desktop().options();
+    const DeviceSettings device{m_context.preferences.theme(), m_context.preferences.language(),
+                                options.showsNotifications, options.keepsRunning,
+                                startsAtLogin(m_context.paths.path())};
+    auto *dialog = new SettingsDialog(device, m_context.state.calendar().settings(), &m_context.window);
     m_dialog.reset(dialog);
     connect(dialog, &SettingsDialog::deviceSettingsChanged, this, &SettingsController::saveDeviceSettings);
     connect(dialog, &SettingsDialog::accountSettingsSaveRequested, this,
             &SettingsController::saveAccountSettings);
-    connect(&m_state, &AccountState::calendarChanged, dialog,
+    connect(&m_context.state, &AccountState::calendarChanged, dialog,
             [dialog](const Calendar &calendar) { dialog->setAccountSettings(calendar.settings()); });
 
     BackupFolderEdit *folderEdit = &dialog->backupFolderEdit();
@@ -86,26 +74,26 @@ void SettingsController::openDialog()
 
 void SettingsController::saveDeviceSettings(const DeviceSettings &settings)
 {
-    if (settings.theme != m_preferences.theme()) {
+    if (settings.theme != m_context.preferences.theme()) {
         applyTheme(settings.theme);
-        m_preferences.setTheme(settings.theme);
+        m_context.preferences.setTheme(settings.theme);
     }
-    if (settings.language != m_preferences.language())
-        m_preferences.setLanguage(settings.language); // Takes effect after a restart.
-    m_desktop.setOptions({settings.showsNotifications, settings.keepsRunning});
-    if (m_state.status().isTemporaryProfile)
+    if (settings.language != m_context.preferences.language())
+        m_context.preferences.setLanguage(settings.language); // Takes effect after a restart.
+    m_context.window.desktop().setOptions({settings.showsNotifications, settings.keepsRunning});
+    if (m_context.state.status().isTemporaryProfile)
         return;
-    if (const auto saved = setStartsAtLogin(m_dataFolder, settings.startsAtLogin); !saved)
+    if (const auto saved = setStartsAtLogin(m_context.paths.path(), settings.startsAtLogin); !saved)
         m_dialog->showError(loginErrorText(saved.error()));
 }
 
 void SettingsController::saveAccountSettings(const AccountSettings &settings)
 {
-    if (const auto saved = m_store.saveSettings(settings)) {
+    if (const auto saved = m_context.store.saveSettings(settings)) {
         Q_EMIT accountSettingsSaved();
     } else {
         m_dialog->showError(errorText(saved.error()));
-        Q_EMIT storeFailed(saved.error());
+        m_context.session.reportFailure(saved.error());
     }
 }
 

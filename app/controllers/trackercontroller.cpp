@@ -1,13 +1,9 @@
 #include "app/controllers/trackercontroller.h"
 
-#include "app/controllers/accountsession.h"
 #include "app/controllers/entrycontroller.h"
 #include "models/tracker/valuetext.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
@@ -24,69 +20,63 @@ constexpr std::chrono::seconds firstReminderDelay(3);
 
 } // namespace
 
-TrackerController::TrackerController(AccountSession &session, AccountState &state, PageArea &pages,
-                                     TrackerActions &trackerActions, ResultMessage &message, QWidget &window,
-                                     EntryController &entries, Preferences &preferences, QObject *parent)
-    : QObject(parent),
-      m_clock(*session.store().handle().clock),
-      m_session(session),
-      m_state(state),
-      m_trackerActions(trackerActions),
-      m_message(message),
-      m_window(window),
+TrackerController::TrackerController(const ControllerContext &context, EntryController &entries)
+    : m_context(context),
+      m_clock(*context.store.handle().clock),
       m_entries(entries),
-      m_loader(session.store().handle()),
-      m_reminders(m_clock, preferences, session.account().id)
+      m_loader(context.store.handle()),
+      m_reminders(m_clock, context.preferences, context.session.account().id)
 {
-    EntryPage *page = &pages.entryPage();
+    EntryPage *page = &context.pages.entryPage();
     connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
     connect(&m_loader, &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
     connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
     connect(&m_loader, &StatisticsLoader::loadFailed, this, &TrackerController::showReadError);
-    connect(&session.database(), &Database::reloaded, &m_loader, &StatisticsLoader::scheduleReload);
-    connect(&session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
+    connect(&context.database, &Database::reloaded, &m_loader, &StatisticsLoader::scheduleReload);
+    connect(&context.session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
     // The store reports only the user's own changes, which must appear without the cooldown.
-    connect(&session.store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
+    connect(&context.store, &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
     connect(&page->notice(), &TrackerNotice::keepRequested, &entries, &EntryController::confirmEntries);
     connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
     connectCommands();
 
-    connect(&m_reminders, &ReminderScheduler::remindersChanged, &state, &AccountState::setDueReminders);
-    connect(&pages, &PageArea::reminderSkipped, this, [this](const DueReminder &reminder) {
+    connect(&m_reminders, &ReminderScheduler::remindersChanged, &context.state,
+            &AccountState::setDueReminders);
+    connect(&context.pages, &PageArea::reminderSkipped, this, [this](const DueReminder &reminder) {
         m_reminders.skip(reminder);
         offerToRestore(reminder, tr("The reminder was skipped."));
     });
-    connect(&pages, &PageArea::reminderPostponed, this, [this](const DueReminder &reminder) {
+    connect(&context.pages, &PageArea::reminderPostponed, this, [this](const DueReminder &reminder) {
         m_reminders.snooze(reminder);
         offerToRestore(reminder, tr("The reminder returns in %n minute(s).", nullptr,
                                     int(ReminderMarks::snoozeDuration.count())));
     });
     readTrackers();
-    m_today = state.calendar().dayAt(m_clock.now());
+    m_today = context.state.calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);
     m_minuteTimer.setTimerType(Qt::PreciseTimer);
     m_minuteTimer.start(firstReminderDelay);
 }
 
-TrackerController::~TrackerController() { m_trackerActions.setEntryCounter({}); }
+TrackerController::~TrackerController() { m_context.window.trackerActions().setEntryCounter({}); }
 
 void TrackerController::connectCommands()
 {
-    TrackerActions *actions = &m_trackerActions;
+    TrackerActions *actions = &m_context.window.trackerActions();
     actions->setEntryCounter([this](const RecordId &id) -> std::optional<qint64> {
         constexpr int limit = 10'000; // Counting a large tracker would stall the window.
-        const auto ids = m_session.store().entryIds({.trackerId = id}, {}, limit);
+        const auto ids = m_context.store.entryIds({.trackerId = id}, {}, limit);
         if (!ids || ids->size() >= limit)
             return std::nullopt;
         return ids->size();
     });
     connect(actions, &TrackerActions::saveRequested, this, [this](const Tracker &tracker, QDate targetStart) {
-        finishRequest(m_session.store().saveTracker(tracker, targetStart));
+        finishRequest(m_context.store.saveTracker(tracker, targetStart));
     });
     connect(actions, &TrackerActions::archiveRequested, this,
-            [this](const Tracker &tracker) { finishRequest(m_session.store().archiveTracker(tracker)); });
+            [this](const Tracker &tracker) { finishRequest(m_context.store.archiveTracker(tracker)); });
     connect(actions, &TrackerActions::restoreRequested, this,
-            [this](const Tracker &tracker) { finishRequest(m_session.store().restoreTracker(tracker)); });
+            [this](const Tracker &tracker) { finishRequest(m_context.store.restoreTracker(tracker)); });
     connect(actions, &TrackerActions::unitCountsRequested, this, &TrackerController::countUnits);
     connect(actions, &TrackerActions::unitCorrectionRequested, this,
             [this](const Tracker &edited, const QList<UnitCorrection> &corrections,
@@ -111,7 +101,7 @@ void TrackerController::countUnits(const RecordId &trackerId, const QStringList 
 {
     using Counts = UnitCorrectionDialog::Counts;
     m_countJobs.run(
-        [database = m_session.store().handle(), trackerId, fieldKeys](const Progress &) -> Result<Counts> {
+        [database = m_context.store.handle(), trackerId, fieldKeys](const Progress &) -> Result<Counts> {
             TRY_ASSIGN(const auto store, EntryStore::open(database));
             Counts counts;
             for (const QString &key : fieldKeys) {
@@ -123,7 +113,7 @@ void TrackerController::countUnits(const RecordId &trackerId, const QStringList 
             if (request != m_countRequests)
                 return;
             if (counts)
-                m_trackerActions.setUnitCounts(*counts);
+                m_context.window.trackerActions().setUnitCounts(*counts);
             else
                 finishRequest(counts.error());
         });
@@ -136,7 +126,8 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
     const auto duplicates = std::make_shared<QList<RecordId>>();
     const auto lines = std::make_shared<QStringList>();
     const auto mergeUnlessDuplicates = [mapping, answers, duplicates, lines,
-                                        trackers = m_state.trackers()](EntryStore &store) -> Result<void> {
+                                        trackers =
+                                            m_context.state.trackers()](EntryStore &store) -> Result<void> {
         TRY_ASSIGN(*duplicates, store.findDuplicates(mapping));
         TRY_ASSIGN(const auto entries, readEntries(store, duplicates->mid(0, maxListedDuplicates)));
         for (const Entry &entry : entries)
@@ -153,7 +144,7 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
             QMessageBox::Question, tr("Merge Tracker"),
             tr("Both trackers have the same %Ln imported or recurring entry(s). Are they duplicates?",
                nullptr, int(duplicates->size())),
-            QMessageBox::Cancel, &m_window);
+            QMessageBox::Cancel, &m_context.window);
         m_duplicatesPrompt.reset(box);
         box->setDetailedText(lines->join(u'\n'));
         const auto addChoice = [&](const QString &text, const char *name, const QList<RecordId> &removed) {
@@ -178,7 +169,7 @@ void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEdit
                                        const std::function<bool()> &asksUser)
 {
     const auto ids =
-        m_session.store().entryIds({.trackerId = trackerId}, {}, BulkEditJob::maxSynchronousEntries + 1);
+        m_context.store.entryIds({.trackerId = trackerId}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
     m_entries.applyEdit(ids->size(), edit, [this, asksUser](const Result<void> &result) {
@@ -192,30 +183,30 @@ void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEdit
 void TrackerController::finishRequest(const Result<void> &result)
 {
     if (!result && result.error().kind != ErrorKind::Canceled) {
-        m_trackerActions.requestFailed(result.error());
-        Q_EMIT storeFailed(result.error());
+        m_context.window.trackerActions().requestFailed(result.error());
+        m_context.session.reportFailure(result.error());
         return;
     }
     readTrackers();
     if (result)
-        m_trackerActions.requestSucceeded();
+        m_context.window.trackerActions().requestSucceeded();
     else
-        m_trackerActions.closeDialogs();
+        m_context.window.trackerActions().closeDialogs();
 }
 
 void TrackerController::readTrackers()
 {
-    const auto trackers = m_session.store().trackers();
-    const auto settings = m_session.store().settings();
+    const auto trackers = m_context.store.trackers();
+    const auto settings = m_context.store.settings();
     if (trackers && settings) // Otherwise the loader reports the error.
         showTrackers(*trackers, *settings);
 }
 
 void TrackerController::showTrackers(const TrackerList &trackers, const AccountSettings &settings)
 {
-    if (m_state.calendar().settings() != settings)
-        m_state.setCalendar(Calendar(settings));
-    m_state.setTrackers(trackers);
+    if (m_context.state.calendar().settings() != settings)
+        m_context.state.setCalendar(Calendar(settings));
+    m_context.state.setTrackers(trackers);
     m_reminders.setTrackers(trackers, settings.dayStartHour);
     if (m_areRemindersStarted)
         m_reminders.check();
@@ -225,10 +216,10 @@ void TrackerController::showOverview(const TrackerOverview &overview)
 {
     m_reminders.setSummaries(overview.summaries);
     showTrackers(overview.trackers, overview.settings);
-    m_state.setSummaries(overview.summaries);
-    m_state.setUnsyncedRecords(overview.unsyncedRecords);
-    m_state.setDueItems(overview.dueItems);
-    EntryStore &store = m_session.store();
+    m_context.state.setSummaries(overview.summaries);
+    m_context.state.setUnsyncedRecords(overview.unsyncedRecords);
+    m_context.state.setDueItems(overview.dueItems);
+    EntryStore &store = m_context.store;
     if (store.lacksSystemSettings(overview.trackers, overview.settings) &&
         !std::exchange(m_hasSharedSettings, true))
         std::ignore = store.shareSystemSettings(); // Without the record, the system's settings still apply.
@@ -236,13 +227,13 @@ void TrackerController::showOverview(const TrackerOverview &overview)
 
 void TrackerController::offerToRestore(const DueReminder &reminder, const QString &text)
 {
-    m_message.showWithButton(text, tr("Undo"), [this, reminder] { m_reminders.restore(reminder); });
+    m_context.message.showWithButton(text, tr("Undo"), [this, reminder] { m_reminders.restore(reminder); });
 }
 
 void TrackerController::showReadError(const Error &error)
 {
-    m_message.showWarning(readErrorText(error));
-    Q_EMIT storeFailed(error);
+    m_context.message.showWarning(readErrorText(error));
+    m_context.session.reportFailure(error);
 }
 
 /// Runs at the start of each minute. A timer for the next event would be late after a suspend or a clock
@@ -252,7 +243,7 @@ void TrackerController::checkTime()
     constexpr Milliseconds minute = std::chrono::minutes(1);
     const Instant now = m_clock.now();
     m_minuteTimer.start(minute - now.time_since_epoch() % minute);
-    const QDate today = m_state.calendar().dayAt(now);
+    const QDate today = m_context.state.calendar().dayAt(now);
     m_areRemindersStarted = true;
     if (std::exchange(m_today, today) == today)
         return m_reminders.check();

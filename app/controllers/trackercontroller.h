@@ -1,24 +1,17 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "app/controllers/reminderscheduler.h"
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
 #include "models/tracker/editing/trackermerge.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <DaybookSync/DatabaseHandle>
-
-#include <QObject>
 #include <QTimer>
 
 namespace daybook {
 
-class AccountSession;
-class AccountState;
 class EntryController;
-class PageArea;
-class ResultMessage;
-class TrackerActions;
 
 /// Keeps the main window's trackers, calendar, statistics, due items and reminders current for one account,
 /// and carries out the requests of TrackerActions. Lives on the GUI thread.
@@ -27,19 +20,12 @@ class TrackerController final : public QObject
     Q_OBJECT
 
 public:
-    /// Shows the trackers of \p session before it returns, and starts loading their summaries. The objects
-    /// passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    TrackerController(AccountSession &session, AccountState &state, PageArea &pages,
-                      TrackerActions &trackerActions, ResultMessage &message, QWidget &window,
-                      EntryController &entries, Preferences &preferences, QObject *parent = nullptr);
+    /// Shows the trackers of the account before it returns, and starts loading their summaries.
+    TrackerController(const ControllerContext &context, EntryController &entries);
     ~TrackerController() override;
 
     /// Updates the window's trackers and calendar without waiting for the background load.
     void readTrackers();
-
-Q_SIGNALS:
-    /// Emitted after the window has shown \p error, so that the application can offer recovery.
-    void storeFailed(const daybook::Error &error);
 
 private:
     void connectCommands();
@@ -55,12 +41,8 @@ private:
     void showReadError(const Error &error);
     void checkTime();
 
+    const ControllerContext &m_context;
     const Clock &m_clock;
-    AccountSession &m_session;
-    AccountState &m_state;
-    TrackerActions &m_trackerActions;
-    ResultMessage &m_message;
-    QWidget &m_window;
     EntryController &m_entries;
     StatisticsLoader m_loader;
     ReminderScheduler m_reminders;

@@ -24,10 +24,8 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_paths(std::move(paths)),
       m_preferences(m_paths),
       m_window(m_clock),
-      m_accounts(m_paths, m_preferences, m_database, m_window.windowActions(), m_window.leaveConfirmation(),
-                 m_window.message(), m_window),
-      m_signIn(m_paths, m_database, m_window.windowActions(), m_window.state(), m_window.browser(),
-               m_window.leaveConfirmation(), m_window.message(), m_window, m_accounts),
+      m_accounts(m_paths, m_preferences, m_database, m_window),
+      m_signIn(m_paths, m_database, m_window, m_accounts),
       m_backups(m_paths, m_clock, m_window.banners().backupBanners(), m_window.message()),
       m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
@@ -176,7 +174,7 @@ void Application::openWorkspace()
     m_workspace = std::make_unique<Workspace>(Workspace::Services{
         m_paths, m_clock, m_database, m_preferences, m_window, m_accounts, m_backups, m_diagnostics});
     connect(session(), &AccountSession::viewStateChanged, this, &Application::showViewState);
-    connect(m_workspace.get(), &Workspace::storeFailed, this, &Application::offerRecovery);
+    connect(session(), &AccountSession::storeFailed, this, &Application::offerRecovery);
     m_accounts.updateLocalEntryCount(); // Also shows the first status.
 }
 

@@ -2,13 +2,8 @@
 
 #include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/backupscheduler.h"
-#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/pagearea.h"
-
-#include <DaybookSync/DatabaseInternals>
 
 #include <QFileInfo>
 
@@ -26,49 +21,34 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_session(services.database, services.clock),
       m_window(services.window),
       m_shownEntries(m_window, m_session.model()),
+      m_download(m_session, m_window),
+      m_context{services.paths,    services.preferences, services.database, m_session,
+                m_session.store(), m_download,           m_window,          m_window.windowActions(),
+                m_window.state(),  m_window.pages(),     m_window.message()},
       m_drafts(JournalDrafts(services.paths, m_session.account().id), m_window.pages().entryPage().form(),
                m_window.message()),
-      m_entries(m_session, m_window.windowActions(), m_window.state(), m_window.pages(), m_window.undoKeys(),
-                m_window.message(), m_window),
-      m_trackers(m_session, m_window.state(), m_window.pages(), m_window.trackerActions(), m_window.message(),
-                 m_window, m_entries, services.preferences),
-      m_days(m_session.store(), m_window.windowActions(), m_window.state(), m_window.pages(),
-             m_window.message(), m_window, m_entries),
-      m_recurrences(m_session.store(), m_window.windowActions(), m_window.state(), m_window.pages(),
-                    m_window.message(), m_window, m_entries),
-      m_settings(services.paths.path(), m_session.store(), m_window.windowActions(), m_window.state(),
-                 m_window.desktop(), m_window.banners(), m_window.message(), m_window, services.preferences,
-                 services.backups),
-      m_download(m_session, m_window),
-      m_importExport(services.paths, m_session, m_download, m_window.windowActions(), m_window.state(),
-                     m_window.pages(), m_window.undoKeys(), m_window.leaveConfirmation(), m_window.message(),
-                     m_window),
-      m_reports(m_session.store(), m_window.windowActions(), m_window.pages(), m_window.message(), m_window),
-      m_fieldComparisons(m_session.store().handle(), m_window.windowActions(), m_window.state(),
-                         m_window.pages(), m_window, m_reports),
-      m_backups(services.paths, m_session, m_download, m_window.windowActions(), m_window.message(),
-                m_window),
-      m_comparison(m_session, m_window.windowActions(), m_window.state(), m_window),
-      m_credentials(services.clock, services.database, m_session.store(), m_window.windowActions(),
-                    m_window.leaveConfirmation(), m_window.message(), m_window, services.accounts),
-      m_signOut(m_session, m_window.windowActions(), m_window.leaveConfirmation(), m_window.message(),
-                m_window, services.accounts),
-      m_inspector(m_session, m_window.state(), m_window.banners(), m_window.message(), m_entries,
-                  services.diagnostics),
+      m_entries(m_context),
+      m_trackers(m_context, m_entries),
+      m_days(m_context, m_entries),
+      m_recurrences(m_context, m_entries),
+      m_settings(m_context, services.backups),
+      m_importExport(m_context),
+      m_reports(m_context),
+      m_fieldComparisons(m_context, m_reports),
+      m_backups(m_context),
+      m_comparison(m_context),
+      m_credentials(m_context, services.clock, services.accounts),
+      m_signOut(m_context, services.accounts),
+      m_inspector(m_context, m_entries, services.diagnostics),
       m_secondDevice(services.paths)
 {
     services.backups.setAccount(m_session.account());
     connectWindow();
-    connect(&m_session.model(), &EntryTableModel::readFailed, this, &Workspace::storeFailed);
-    connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
+    connect(&m_session.model(), &EntryTableModel::readFailed, &m_session, &AccountSession::storeFailed);
     connect(&m_importExport, &ImportExportController::imported, this, [this](const RecordId &trackerId) {
         m_trackers.readTrackers();
         m_window.pages().activatePage(Destination::forTracker(trackerId));
     });
-    connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
-    connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
-    connect(&m_inspector, &InspectorController::storeFailed, this, &Workspace::storeFailed);
-    connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::accountSettingsSaved, &m_trackers,
             &TrackerController::readTrackers);
     connect(&services.backups, &BackupScheduler::recordsRestored, this,

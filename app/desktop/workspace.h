@@ -2,12 +2,10 @@
 
 #include "app/controllers/account/credentialcontroller.h"
 #include "app/controllers/account/signoutcontroller.h"
-#include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
-#include "app/controllers/downloadwaiter.h"
 #include "app/controllers/draftcontroller.h"
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/fieldcomparisoncontroller.h"
@@ -23,7 +21,6 @@
 
 namespace daybook {
 
-class MainWindow;
 struct PendingWork;
 
 /// Owns the session and the controllers of one open account, and through them its dialogs and background
@@ -60,10 +57,6 @@ public:
     ReportController &reports() { return m_reports; }
     SecondDevice &secondDevice() { return m_secondDevice; }
 
-Q_SIGNALS:
-    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
-    void storeFailed(const daybook::Error &error);
-
 private:
     /// Shows the entries of a model in the window for as long as it exists.
     class ShownEntries
@@ -84,13 +77,14 @@ private:
     AccountSession m_session;
     MainWindow &m_window;
     ShownEntries m_shownEntries; ///< Before the controllers, because it resets the window.
+    DownloadWaiter m_download;
+    ControllerContext m_context;
     DraftController m_drafts;
     EntryController m_entries;
     TrackerController m_trackers;
     DayController m_days;
     RecurrenceController m_recurrences;
     SettingsController m_settings;
-    DownloadWaiter m_download;
     ImportExportController m_importExport;
     ReportController m_reports;
     FieldComparisonController m_fieldComparisons;

@@ -27,8 +27,7 @@ class UndoKeyRouter;
 /// The main window: the menus, the PageArea and the status bar for one account.
 ///
 /// The window creates its parts and connects them to each other. It does not access the database or the
-/// network. The application passes each controller the parts that it uses, which are valid until the window
-/// is destroyed.
+/// network. The controllers use its parts, which are valid until the window is destroyed.
 class MainWindow final : public QMainWindow
 {
     Q_OBJECT

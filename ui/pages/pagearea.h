@@ -32,6 +32,10 @@ public:
     const Destination &currentPage() const { return m_destination; }
     /// Returns the id of the tracker whose page is open.
     std::optional<RecordId> currentTrackerId() const;
+    Tracker currentTracker() const
+    {
+        return m_state.trackers().forId(currentTrackerId().value_or(RecordId()));
+    }
     void showPage(const Destination &destination);
     /// Opens \p destination and focuses its first input.
     void activatePage(const Destination &destination);

@@ -3,9 +3,8 @@
 #include "app/controllers/preferences.h"
 #include "app/profile/accountregistry.h"
 #include "ui/account/accountprompts.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/resultmessage.h"
+#include "ui/mainwindow/mainwindow.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 
@@ -16,21 +15,18 @@
 namespace daybook {
 
 AccountController::AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
-                                     const MainWindowActions &actions,
-                                     const LeaveConfirmation &leaveConfirmation, ResultMessage &message,
-                                     QWidget &window, QObject *parent)
-    : QObject(parent),
-      m_paths(std::move(paths)),
+                                     MainWindow &window)
+    : m_paths(std::move(paths)),
       m_preferences(preferences),
       m_database(database),
-      m_leaveConfirmation(leaveConfirmation),
-      m_message(message),
+      m_leaveConfirmation(window.leaveConfirmation()),
+      m_message(window.message()),
       m_window(window),
       m_transfer(m_paths),
       m_removal(m_paths, database, window)
 {
     connectSignOut();
-    connectLocalEntries(actions);
+    connectLocalEntries(window.windowActions());
 }
 
 void AccountController::startMaintenance()

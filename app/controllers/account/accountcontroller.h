@@ -14,6 +14,7 @@ namespace daybook {
 
 class Database;
 class LeaveConfirmation;
+class MainWindow;
 class Preferences;
 class ProgressDialog;
 class ResultMessage;
@@ -34,9 +35,7 @@ public:
     enum class DefaultChoice { Keep, Move };
 
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
-                      const MainWindowActions &actions, const LeaveConfirmation &leaveConfirmation,
-                      ResultMessage &message, QWidget &window, QObject *parent = nullptr);
+    AccountController(ProfilePaths paths, Preferences &preferences, Database &database, MainWindow &window);
 
     /// Starts purging expired data and resuming interrupted moves and account removals in the background.
     void startMaintenance();

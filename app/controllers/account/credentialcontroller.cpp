@@ -4,7 +4,6 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
-#include "models/store/entrystore.h"
 #include "ui/account/addcomputerdialog.h"
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
@@ -12,12 +11,9 @@
 #include "ui/account/deleteaccountdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/widgets/prompts.h"
 
-#include <DaybookSync/DatabaseInternals>
 #include <DaybookSync/Revocation>
 
 #include <QAction>
@@ -27,31 +23,30 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-CredentialController::CredentialController(const Clock &clock, Database &database, const EntryStore &store,
-                                           const MainWindowActions &actions,
-                                           LeaveConfirmation &leaveConfirmation, ResultMessage &message,
-                                           QWidget &window, AccountController &accounts, QObject *parent)
-    : QObject(parent),
-      m_clock(clock),
-      m_database(database),
-      m_management(database),
-      m_store(store),
-      m_leaveConfirmation(leaveConfirmation),
-      m_message(message),
-      m_window(window),
+CredentialController::CredentialController(const ControllerContext &context, const Clock &clock,
+                                           AccountController &accounts)
+    : m_clock(clock),
+      m_database(context.database),
+      m_management(context.database),
+      m_store(context.store),
+      m_leaveConfirmation(context.window.leaveConfirmation()),
+      m_message(context.message),
+      m_window(context.window),
       m_accounts(accounts)
 {
-    connect(actions.addComputer, &QAction::triggered, this, [this, &actions] {
-        if (checkAccount(*actions.signIn))
+    connect(context.actions.addComputer, &QAction::triggered, this, [this, &context] {
+        if (checkAccount(*context.actions.signIn))
             openAddComputerDialog();
     });
-    connect(actions.addPhone, &QAction::triggered, this, [this, &actions] {
-        if (checkAccount(*actions.signIn))
+    connect(context.actions.addPhone, &QAction::triggered, this, [this, &context] {
+        if (checkAccount(*context.actions.signIn))
             openAddPhoneDialog();
     });
-    connect(actions.changePassword, &QAction::triggered, this, &CredentialController::openPasswordDialog);
-    connect(actions.credentials, &QAction::triggered, this, &CredentialController::openCredentialsDialog);
-    connect(actions.deleteAccount, &QAction::triggered, this, [this] {
+    connect(context.actions.changePassword, &QAction::triggered, this,
+            &CredentialController::openPasswordDialog);
+    connect(context.actions.credentials, &QAction::triggered, this,
+            &CredentialController::openCredentialsDialog);
+    connect(context.actions.deleteAccount, &QAction::triggered, this, [this] {
         m_leaveConfirmation.confirm(tr("Deleting the account signs you out. Continue?"), tr("C&ontinue"),
                                     [this] { openDeletionDialog(); });
     });

@@ -1,9 +1,10 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
+
 #include <DaybookSync/AccountManagement>
 #include <DaybookSync/Invitation>
 
-#include <QObject>
 #include <QPointer>
 
 #include <functional>
@@ -16,14 +17,9 @@ class AccountController;
 class AddPhoneDialog;
 class ChangePasswordDialog;
 class CredentialsDialog;
-class Database;
 class DeleteAccountDialog;
-class EntryStore;
-class LeaveConfirmation;
 class NewTokenDialog;
-class ResultMessage;
 struct AffectedCredentials;
-struct MainWindowActions;
 
 /// Carries out Change Password, Delete Account, Add Computer, Add Phone, and Devices and API Tokens by
 /// connecting their dialogs to AccountManagement.
@@ -35,11 +31,7 @@ class CredentialController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    CredentialController(const Clock &clock, Database &database, const EntryStore &store,
-                         const MainWindowActions &actions, LeaveConfirmation &leaveConfirmation,
-                         ResultMessage &message, QWidget &window, AccountController &accounts,
-                         QObject *parent = nullptr);
+    CredentialController(const ControllerContext &context, const Clock &clock, AccountController &accounts);
     ~CredentialController() override;
 
 private:

@@ -6,12 +6,10 @@
 #include "app/profile/accountregistry.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/signindialog.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/resultmessage.h"
-#include "ui/presentation/accountstate.h"
+#include "ui/mainwindow/mainwindow.h"
 
 #include <DaybookSync/DatabaseInternals>
 
@@ -21,20 +19,18 @@
 
 namespace daybook {
 
-SignInController::SignInController(ProfilePaths paths, Database &database, const MainWindowActions &actions,
-                                   const AccountState &state, EntryBrowser &browser,
-                                   LeaveConfirmation &leaveConfirmation, ResultMessage &message,
-                                   QWidget &window, AccountController &accounts, QObject *parent)
-    : QObject(parent),
-      m_paths(std::move(paths)),
+SignInController::SignInController(ProfilePaths paths, Database &database, MainWindow &window,
+                                   AccountController &accounts)
+    : m_paths(std::move(paths)),
       m_database(database),
-      m_state(state),
-      m_browser(browser),
-      m_leaveConfirmation(leaveConfirmation),
-      m_message(message),
+      m_state(window.state()),
+      m_browser(window.browser()),
+      m_leaveConfirmation(window.leaveConfirmation()),
+      m_message(window.message()),
       m_window(window),
       m_accounts(accounts)
 {
+    const MainWindowActions &actions = window.windowActions();
     connect(actions.signIn, &QAction::triggered, this, [this] { signIn(m_database.internals().account()); });
     connect(actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(actions.changeServer, &QAction::triggered, this, &SignInController::changeServer);

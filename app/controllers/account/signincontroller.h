@@ -14,9 +14,9 @@ class AccountState;
 class Database;
 class EntryBrowser;
 class LeaveConfirmation;
+class MainWindow;
 class ResultMessage;
 class SignInDialog;
-struct MainWindowActions;
 
 /// Carries out Sign In, Switch Account, Change Server Address and Review Certificate.
 ///
@@ -28,10 +28,7 @@ class SignInController final : public QObject
 
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    SignInController(ProfilePaths paths, Database &database, const MainWindowActions &actions,
-                     const AccountState &state, EntryBrowser &browser, LeaveConfirmation &leaveConfirmation,
-                     ResultMessage &message, QWidget &window, AccountController &accounts,
-                     QObject *parent = nullptr);
+    SignInController(ProfilePaths paths, Database &database, MainWindow &window, AccountController &accounts);
 
     /// Opens the dialog with the server and username of \p account, which is empty for another account. Asks
     /// first if changing the account would lose work.

@@ -1,31 +1,25 @@
 #include "app/controllers/account/signoutcontroller.h"
 
 #include "app/controllers/account/accountcontroller.h"
-#include "app/controllers/accountsession.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
 
 namespace daybook {
 
-SignOutController::SignOutController(AccountSession &session, const MainWindowActions &actions,
-                                     LeaveConfirmation &leaveConfirmation, ResultMessage &message,
-                                     QWidget &window, AccountController &accounts, QObject *parent)
-    : QObject(parent),
-      m_session(session),
-      m_leaveConfirmation(leaveConfirmation),
-      m_message(message),
-      m_window(window),
+SignOutController::SignOutController(const ControllerContext &context, AccountController &accounts)
+    : m_session(context.session),
+      m_leaveConfirmation(context.window.leaveConfirmation()),
+      m_message(context.message),
+      m_window(context.window),
       m_accounts(accounts)
 {
-    connect(actions.signOut, &QAction::triggered, this, [this] {
+    connect(context.actions.signOut, &QAction::triggered, this, [this] {
         m_leaveConfirmation.confirm(tr("Sign out now?"), tr("Sign &Out"), [this] { openDialog(); });
     });
-    connect(&session, &AccountSession::viewStateChanged, this, &SignOutController::updateDialog);
+    connect(&context.session, &AccountSession::viewStateChanged, this, &SignOutController::updateDialog);
     connect(&accounts, &AccountController::signOutFailed, this, &SignOutController::showError);
 }
 

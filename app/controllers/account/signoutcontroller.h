@@ -1,18 +1,13 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "ui/widgets/dialogpointer.h"
-
-#include <QObject>
 
 namespace daybook {
 
 class AccountController;
-class AccountSession;
-class LeaveConfirmation;
-class ResultMessage;
 class SignOutDialog;
 struct Error;
-struct MainWindowActions;
 struct ViewState;
 
 /// Opens the sign-out dialog of one account and keeps it current.
@@ -24,10 +19,7 @@ class SignOutController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    SignOutController(AccountSession &session, const MainWindowActions &actions,
-                      LeaveConfirmation &leaveConfirmation, ResultMessage &message, QWidget &window,
-                      AccountController &accounts, QObject *parent = nullptr);
+    SignOutController(const ControllerContext &context, AccountController &accounts);
 
 private:
     void openDialog();

@@ -1,33 +1,23 @@
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 
-#include "app/controllers/accountsession.h"
-#include "ui/actions/mainwindowactions.h"
 #include "ui/diagnostics/comparisondialog.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
-
-#include <DaybookSync/DatabaseInternals>
 
 #include <QAction>
 
 namespace daybook {
 
-ComparisonController::ComparisonController(AccountSession &session, const MainWindowActions &actions,
-                                           const AccountState &state, QWidget &window, QObject *parent)
-    : QObject(parent),
-      m_session(session),
-      m_state(state),
-      m_window(window)
+ComparisonController::ComparisonController(const ControllerContext &context) : m_context(context)
 {
-    connect(actions.compareWithServer, &QAction::triggered, this, &ComparisonController::openDialog);
-    connect(actions.workOffline, &QAction::triggered, this, &ComparisonController::stop);
+    connect(context.actions.compareWithServer, &QAction::triggered, this, &ComparisonController::openDialog);
+    connect(context.actions.workOffline, &QAction::triggered, this, &ComparisonController::stop);
 }
 
 void ComparisonController::openDialog()
 {
     if (m_dialog)
         return;
-    m_dialog.reset(new ComparisonDialog(&m_window));
+    m_dialog.reset(new ComparisonDialog(&m_context.window));
     connect(m_dialog.get(), &ComparisonDialog::compareRequested, this, &ComparisonController::compare);
     connect(m_dialog.get(), &ComparisonDialog::repairRequested, this, &ComparisonController::repair);
     connect(m_dialog.get(), &QDialog::finished, this, &ComparisonController::stop);
@@ -37,9 +27,9 @@ void ComparisonController::openDialog()
 
 void ComparisonController::compare()
 {
-    m_dialog->setTrackers(m_state.trackers());
+    m_dialog->setTrackers(m_context.state.trackers());
     m_dialog->showProgress(0);
-    m_queue.run([&accounts = m_session.database().internals().accounts(), id = m_session.account().id](
+    m_queue.run([&accounts = m_context.database.internals().accounts(), id = m_context.session.account().id](
                     const Progress &progress) { return accounts.compareWithServer(id, progress); },
                 [this](const Result<ServerComparison> &comparison, bool) {
                     if (comparison)
@@ -54,15 +44,15 @@ void ComparisonController::compare()
 void ComparisonController::repair()
 {
     // Unlike syncNow(), operationQueued() does not end a backoff, so the service would report idle too early.
-    const QSignalBlocker blocker(m_session.store());
-    if (const auto requested = m_session.store().requestRepair(); !requested) {
+    const QSignalBlocker blocker(m_context.store);
+    if (const auto requested = m_context.store.requestRepair(); !requested) {
         m_dialog->showError(errorText(requested.error()));
         return;
     }
     m_dialog->showRepairing();
-    m_repairConnection = connect(&m_session.database(), &Database::idle, this, &ComparisonController::compare,
+    m_repairConnection = connect(&m_context.database, &Database::idle, this, &ComparisonController::compare,
                                  Qt::SingleShotConnection);
-    m_session.database().syncNow();
+    m_context.database.syncNow();
 }
 
 void ComparisonController::stop()

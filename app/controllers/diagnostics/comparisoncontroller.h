@@ -1,16 +1,12 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <QObject>
-
 namespace daybook {
 
-class AccountSession;
-class AccountState;
 class ComparisonDialog;
-struct MainWindowActions;
 
 /// Carries out Compare with Server: runs the comparison in the background, shows its result in a
 /// ComparisonDialog, and starts the repair. Lives on the GUI thread.
@@ -19,9 +15,7 @@ class ComparisonController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    ComparisonController(AccountSession &session, const MainWindowActions &actions, const AccountState &state,
-                         QWidget &window, QObject *parent = nullptr);
+    explicit ComparisonController(const ControllerContext &context);
 
 private:
     void openDialog();
@@ -29,9 +23,7 @@ private:
     void repair();
     void stop();
 
-    AccountSession &m_session;
-    const AccountState &m_state;
-    QWidget &m_window;
+    const ControllerContext &m_context;
     DialogPointer<ComparisonDialog> m_dialog;
     QMetaObject::Connection m_repairConnection; ///< Set while the dialog waits for the repair.
     JobQueue m_queue;

@@ -1,32 +1,22 @@
 #include "app/controllers/diagnostics/inspectorcontroller.h"
 
-#include "app/controllers/accountsession.h"
 #include "app/controllers/entrycontroller.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/resultmessage.h"
-#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
-#include <DaybookSync/DatabaseInternals>
-
 namespace daybook {
 
-InspectorController::InspectorController(AccountSession &session, const AccountState &state,
-                                         const BannerArea &banners, ResultMessage &message,
-                                         EntryController &entries, Diagnostics &diagnostics, QObject *parent)
-    : QObject(parent),
-      m_session(session),
-      m_state(state),
-      m_message(message),
+InspectorController::InspectorController(const ControllerContext &context, EntryController &entries,
+                                         Diagnostics &diagnostics)
+    : m_context(context),
       m_entries(entries),
-      m_database(session.database()),
       m_diagnostics(diagnostics)
 {
-    connect(&banners, &BannerArea::inspectorResetRequested, this, [this] {
-        m_database.internals().setFaults({});
-        m_database.internals().setSingleStepping(false);
+    connect(&context.window.banners(), &BannerArea::inspectorResetRequested, this, [this] {
+        m_context.database.internals().setFaults({});
+        m_context.database.internals().setSingleStepping(false);
     });
 }
 
@@ -43,11 +33,11 @@ void InspectorController::setInspector(InspectorDock &inspector)
     m_inspector->syncInspector().setHooks({
         .describeRecord =
             [this](const Collection &collection, const Fields &fields) {
-                return headlineText(collection, fields, m_state.trackers(), QLocale());
+                return headlineText(collection, fields, m_context.state.trackers(), QLocale());
             },
         .confirmDiscard = [this](const RecordId &id) { m_entries.confirmDiscard(id); },
         .showError = [this](SyncInspector::Task task, const Error &error) { showError(task, error); },
-        .showSuccess = [this](const QString &text) { m_message.showSuccess(text); },
+        .showSuccess = [this](const QString &text) { m_context.message.showSuccess(text); },
     });
     connect(m_inspector, &InspectorDock::secondDeviceRequested, this,
             &InspectorController::secondDeviceRequested);
@@ -64,15 +54,17 @@ void InspectorController::setInspector(InspectorDock &inspector)
 void InspectorController::showError(SyncInspector::Task task, const Error &error)
 {
     switch (task) {
-    case SyncInspector::Task::ReadQueue: m_message.showWarning(diagnosticsErrorText(error)); break;
-    case SyncInspector::Task::ExportTraffic: m_message.showWarning(errorText(error)); break;
-    case SyncInspector::Task::ChangeRecord: m_message.showError(error); Q_EMIT storeFailed(error);
+    case SyncInspector::Task::ReadQueue: m_context.message.showWarning(diagnosticsErrorText(error)); break;
+    case SyncInspector::Task::ExportTraffic: m_context.message.showWarning(errorText(error)); break;
+    case SyncInspector::Task::ChangeRecord:
+        m_context.message.showError(error);
+        m_context.session.reportFailure(error);
     }
 }
 
 Diagnostics::Context InspectorController::diagnosticsContext() const
 {
-    return {m_session.account().id, m_database.internals().status().clockOffset};
+    return {m_context.session.account().id, m_context.database.internals().status().clockOffset};
 }
 
 } // namespace daybook

@@ -1,18 +1,14 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "app/controllers/diagnostics/diagnostics.h"
 
 #include <DaybookSync/SyncInspector>
 
 namespace daybook {
 
-class AccountSession;
-class AccountState;
-class BannerArea;
-class Database;
 class EntryController;
 class InspectorDock;
-class ResultMessage;
 
 /// Gives the Sync Inspector the tracker names, prompts and diagnostics of one account. Lives on the GUI
 /// thread.
@@ -21,10 +17,7 @@ class InspectorController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    InspectorController(AccountSession &session, const AccountState &state, const BannerArea &banners,
-                        ResultMessage &message, EntryController &entries, Diagnostics &diagnostics,
-                        QObject *parent = nullptr);
+    InspectorController(const ControllerContext &context, EntryController &entries, Diagnostics &diagnostics);
     /// Abandons the account's jobs in Diagnostics.
     ~InspectorController() override;
 
@@ -33,18 +26,13 @@ public:
 
 Q_SIGNALS:
     void secondDeviceRequested();
-    /// Emitted after the user has been shown \p error, so that the application can offer recovery.
-    void storeFailed(const daybook::Error &error);
 
 private:
     void showError(SyncInspector::Task task, const Error &error);
     Diagnostics::Context diagnosticsContext() const;
 
-    AccountSession &m_session;
-    const AccountState &m_state;
-    ResultMessage &m_message;
+    const ControllerContext &m_context;
     EntryController &m_entries;
-    Database &m_database;
     Diagnostics &m_diagnostics;
     InspectorDock *m_inspector = nullptr; ///< Null until setInspector() is called.
 };

@@ -189,7 +189,7 @@ void TestBulkEdits::stoppedDeletionCanBeUndone()
 {
     constexpr int count = 1'000;
     importAndWait(count);
-    const QSignalSpy failures(&m_application->workspace(), &Workspace::storeFailed);
+    const QSignalSpy failures(m_application->session(), &AccountSession::storeFailed);
     deleteHalfAndAwaitCancellation(count);
     const QPointer<ProgressDialog> progress = window().findChild<ProgressDialog *>();
     QVERIFY(progress);
