@@ -38,19 +38,23 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/conflictcontroller.cpp controllers/conflictcontroller.h
   controllers/controllercontext.h
   controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/downloadwaiter.cpp controllers/downloadwaiter.h
   controllers/draftcontroller.cpp controllers/draftcontroller.h
+  controllers/editrunner.cpp controllers/editrunner.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/fieldcomparisoncontroller.cpp controllers/fieldcomparisoncontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
   controllers/preferences.cpp controllers/preferences.h
+  controllers/recentlydeletedcontroller.cpp controllers/recentlydeletedcontroller.h
   controllers/recurrencecontroller.cpp controllers/recurrencecontroller.h
   controllers/reminderscheduler.cpp controllers/reminderscheduler.h
   controllers/reportcontroller.cpp controllers/reportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h
   controllers/trackercontroller.cpp controllers/trackercontroller.h
+  controllers/undocontroller.cpp controllers/undocontroller.h
   controllers/account/accountcontroller.cpp controllers/account/accountcontroller.h
   controllers/account/accounterrortext.cpp controllers/account/accounterrortext.h
   controllers/account/credentialcontroller.cpp controllers/account/credentialcontroller.h

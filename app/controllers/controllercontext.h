@@ -1,7 +1,7 @@
 #pragma once
 
-#include "app/controllers/accountsession.h"
 #include "app/controllers/downloadwaiter.h"
+#include "app/controllers/editrunner.h"
 #include "app/profile/profilepaths.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/pagearea.h"
@@ -20,6 +20,7 @@ struct ControllerContext
     Database &database;
     AccountSession &session;
     EntryStore &store; ///< the store of `session`
+    EditRunner &edits;
     DownloadWaiter &download;
     MainWindow &window; ///< the parent of the dialogs; the members below are its most used parts
     const MainWindowActions &actions;

@@ -1,6 +1,5 @@
 #include "app/controllers/daycontroller.h"
 
-#include "app/controllers/entrycontroller.h"
 #include "models/calendar/datetimeformat.h"
 #include "sync/internal/textsearch.h"
 #include "ui/chart/trackerchart.h"
@@ -13,9 +12,7 @@
 
 namespace daybook {
 
-DayController::DayController(const ControllerContext &context, EntryController &entries)
-    : m_context(context),
-      m_entries(entries)
+DayController::DayController(const ControllerContext &context) : m_context(context)
 {
     connect(context.actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
     const HabitCalendar *calendar = &context.pages.entryPage().chart().calendar();
@@ -101,7 +98,7 @@ void DayController::check(const Tracker &tracker, QDate day, const QString &labe
     const auto entry = checkEntry(draft, tracker);
     if (!entry)
         return m_context.message.showWarning(TrackerDialog::describe(entry.error()));
-    m_entries.applyUndoable(
+    m_context.edits.applyUndoable(
         1, [&entry](EntryStore &store) { return store.addEntries({*entry}); },
         tr("Added an entry to %1.").arg(tracker.title()));
 }
@@ -114,7 +111,7 @@ void DayController::uncheck(const Tracker &tracker, QDate day, const std::option
         return m_context.message.showError(entries.error());
     entries->removeIf(
         [&](const Entry &entry) { return label && foldCase(entry.fields.label) != foldCase(*label); });
-    m_entries.applyUndoable(
+    m_context.edits.applyUndoable(
         entries->size(),
         [tracker, checks = *entries](EntryStore &store) { return store.uncheck(tracker, checks); },
         tr("%1 was unchecked.").arg(QLocale().toString(day, dateFormat(QLocale()))));
@@ -122,7 +119,7 @@ void DayController::uncheck(const Tracker &tracker, QDate day, const std::option
 
 void DayController::skip(QDate day, bool isSkipped)
 {
-    m_entries.applyEdit(1, [&](EntryStore &store) -> Result<void> {
+    m_context.edits.applyEdit(1, [&](EntryStore &store) -> Result<void> {
         TRY_ASSIGN(const TrackerList trackers, store.trackers()); // The window may lack the previous skip.
         Tracker tracker = trackers.forId(m_context.pages.currentTracker().id);
         if (isSkipped)

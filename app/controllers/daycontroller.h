@@ -7,7 +7,6 @@
 namespace daybook {
 
 class DayGridDialog;
-class EntryController;
 
 /// Carries out the commands for whole days: the grid of past days, and checking and
 /// skipping a day of a habit. Lives on the GUI thread.
@@ -16,7 +15,7 @@ class DayController final : public QObject
     Q_OBJECT
 
 public:
-    DayController(const ControllerContext &context, EntryController &entries);
+    explicit DayController(const ControllerContext &context);
 
     /// Returns true if the grid is open and has unsaved input.
     bool hasUnsavedEdit() const;
@@ -32,7 +31,6 @@ private:
     void skip(QDate day, bool isSkipped);
 
     const ControllerContext &m_context;
-    EntryController &m_entries;
     DialogPointer<DayGridDialog> m_grid;
 };
 

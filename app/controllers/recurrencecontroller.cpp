@@ -1,6 +1,5 @@
 #include "app/controllers/recurrencecontroller.h"
 
-#include "app/controllers/entrycontroller.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/recurring/dueitemdialog.h"
@@ -11,9 +10,7 @@
 
 namespace daybook {
 
-RecurrenceController::RecurrenceController(const ControllerContext &context, EntryController &entries)
-    : m_context(context),
-      m_entries(entries)
+RecurrenceController::RecurrenceController(const ControllerContext &context) : m_context(context)
 {
     connect(context.actions.recurringEntries, &QAction::triggered, this, &RecurrenceController::openList);
     connect(&context.pages, &PageArea::dueCommandChosen, this, &RecurrenceController::run);
@@ -31,11 +28,11 @@ void RecurrenceController::run(DueItemList::Command command, const QList<DueItem
     case DueItemList::Command::AddEntries: return add(items);
     case DueItemList::Command::EditAndAdd: return editAndAdd(items.first());
     case DueItemList::Command::UseSimilar:
-        return m_entries.applyUndoable(
+        return m_context.edits.applyUndoable(
             count, [items](EntryStore &store) { return store.useSimilarEntries(items); },
             tr("The existing entry now counts as the recurring entry."));
     case DueItemList::Command::SkipEntries:
-        return m_entries.applyUndoable(
+        return m_context.edits.applyUndoable(
             count, [items](EntryStore &store) { return store.skipDueItems(items); },
             tr("%Ln entry(s) skipped.", nullptr, count));
     }
@@ -55,7 +52,7 @@ void RecurrenceController::add(const QList<DueItem> &items)
         entries += *entry;
         fields += entry->fields();
     }
-    m_entries.applyUndoable(
+    m_context.edits.applyUndoable(
         entries.size(), [entries](EntryStore &store) { return store.addEntries(entries); },
         tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
     m_context.pages.entryPage().revealEntries(fields);

@@ -7,7 +7,6 @@
 namespace daybook {
 
 class DueItemDialog;
-class EntryController;
 class RecurrenceEditDialog;
 class RecurrenceListDialog;
 
@@ -18,7 +17,7 @@ class RecurrenceController final : public QObject
     Q_OBJECT
 
 public:
-    RecurrenceController(const ControllerContext &context, EntryController &entries);
+    explicit RecurrenceController(const ControllerContext &context);
 
     bool hasUnsavedEdit() const { return m_editor || m_itemDialog; }
 
@@ -33,7 +32,6 @@ private:
     Result<void> save(Recurrence rule);
 
     const ControllerContext &m_context;
-    EntryController &m_entries;
     Tracker m_tracker; ///< the state that m_list shows, and the merge base for an edit
     DialogPointer<RecurrenceListDialog> m_list;
     DialogPointer<RecurrenceEditDialog> m_editor;

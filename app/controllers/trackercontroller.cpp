@@ -1,9 +1,7 @@
 #include "app/controllers/trackercontroller.h"
 
-#include "app/controllers/entrycontroller.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/entrypage.h"
-#include "ui/pages/trackernotice.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
@@ -20,10 +18,9 @@ constexpr std::chrono::seconds firstReminderDelay(3);
 
 } // namespace
 
-TrackerController::TrackerController(const ControllerContext &context, EntryController &entries)
+TrackerController::TrackerController(const ControllerContext &context)
     : m_context(context),
       m_clock(*context.store.handle().clock),
-      m_entries(entries),
       m_loader(context.store.handle()),
       m_reminders(m_clock, context.preferences, context.session.account().id)
 {
@@ -36,7 +33,6 @@ TrackerController::TrackerController(const ControllerContext &context, EntryCont
     connect(&context.session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
     // The store reports only the user's own changes, which must appear without the cooldown.
     connect(&context.store, &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
-    connect(&page->notice(), &TrackerNotice::keepRequested, &entries, &EntryController::confirmEntries);
     connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
     connectCommands();
 
@@ -172,7 +168,7 @@ void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEdit
         m_context.store.entryIds({.trackerId = trackerId}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
-    m_entries.applyEdit(ids->size(), edit, [this, asksUser](const Result<void> &result) {
+    m_context.edits.applyEdit(ids->size(), edit, [this, asksUser](const Result<void> &result) {
         if (result && asksUser && asksUser())
             return;
         m_loader.reload(); // A load that started during the edit would bring the tracker back.

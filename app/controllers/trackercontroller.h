@@ -2,7 +2,6 @@
 
 #include "app/controllers/controllercontext.h"
 #include "app/controllers/reminderscheduler.h"
-#include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
 #include "models/tracker/editing/trackermerge.h"
 #include "ui/widgets/dialogpointer.h"
@@ -10,8 +9,6 @@
 #include <QTimer>
 
 namespace daybook {
-
-class EntryController;
 
 /// Keeps the main window's trackers, calendar, statistics, due items and reminders current for one account,
 /// and carries out the requests of TrackerActions. Lives on the GUI thread.
@@ -21,7 +18,7 @@ class TrackerController final : public QObject
 
 public:
     /// Shows the trackers of the account before it returns, and starts loading their summaries.
-    TrackerController(const ControllerContext &context, EntryController &entries);
+    explicit TrackerController(const ControllerContext &context);
     ~TrackerController() override;
 
     /// Updates the window's trackers and calendar without waiting for the background load.
@@ -43,7 +40,6 @@ private:
 
     const ControllerContext &m_context;
     const Clock &m_clock;
-    EntryController &m_entries;
     StatisticsLoader m_loader;
     ReminderScheduler m_reminders;
     QDate m_today; ///< the day for which the statistics were last requested

@@ -21,16 +21,29 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_session(services.database, services.clock),
       m_window(services.window),
       m_shownEntries(m_window, m_session.model()),
+      m_edits(m_session, m_window),
       m_download(m_session, m_window),
-      m_context{services.paths,    services.preferences, services.database, m_session,
-                m_session.store(), m_download,           m_window,          m_window.windowActions(),
-                m_window.state(),  m_window.pages(),     m_window.message()},
+      m_context{services.paths,
+                services.preferences,
+                services.database,
+                m_session,
+                m_session.store(),
+                m_edits,
+                m_download,
+                m_window,
+                m_window.windowActions(),
+                m_window.state(),
+                m_window.pages(),
+                m_window.message()},
       m_drafts(JournalDrafts(services.paths, m_session.account().id), m_window.pages().entryPage().form(),
                m_window.message()),
       m_entries(m_context),
-      m_trackers(m_context, m_entries),
-      m_days(m_context, m_entries),
-      m_recurrences(m_context, m_entries),
+      m_conflicts(m_context, m_entries.entryActions()),
+      m_undo(m_context),
+      m_recentlyDeleted(m_context),
+      m_trackers(m_context),
+      m_days(m_context),
+      m_recurrences(m_context),
       m_settings(m_context, services.backups),
       m_importExport(m_context),
       m_reports(m_context),
@@ -93,7 +106,7 @@ void Workspace::connectWindow()
 PendingWork Workspace::pendingWork() const
 {
     QStringList warnings;
-    if (m_entries.isBulkEditRunning())
+    if (m_edits.isBusy())
         warnings << tr("A bulk change is still running. The remaining entries will not be changed.");
     warnings << m_importExport.pendingWorkWarning();
     if (const auto count = static_cast<int>(m_secondDevice.unsyncedCount()); count > 0)

@@ -3,6 +3,7 @@
 #include "app/controllers/account/credentialcontroller.h"
 #include "app/controllers/account/signoutcontroller.h"
 #include "app/controllers/backupcontroller.h"
+#include "app/controllers/conflictcontroller.h"
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
@@ -10,10 +11,12 @@
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/fieldcomparisoncontroller.h"
 #include "app/controllers/importexportcontroller.h"
+#include "app/controllers/recentlydeletedcontroller.h"
 #include "app/controllers/recurrencecontroller.h"
 #include "app/controllers/reportcontroller.h"
 #include "app/controllers/settingscontroller.h"
 #include "app/controllers/trackercontroller.h"
+#include "app/controllers/undocontroller.h"
 #include "app/desktop/samplewindow.h"
 #include "app/desktop/seconddevice.h"
 
@@ -52,7 +55,7 @@ public:
     ~Workspace() override;
 
     AccountSession &session() { return m_session; }
-    EntryController &entries() { return m_entries; }
+    EditRunner &edits() { return m_edits; }
     ImportExportController &importExport() { return m_importExport; }
     ReportController &reports() { return m_reports; }
     SecondDevice &secondDevice() { return m_secondDevice; }
@@ -77,10 +80,14 @@ private:
     AccountSession m_session;
     MainWindow &m_window;
     ShownEntries m_shownEntries; ///< Before the controllers, because it resets the window.
+    EditRunner m_edits;
     DownloadWaiter m_download;
     ControllerContext m_context;
     DraftController m_drafts;
     EntryController m_entries;
+    ConflictController m_conflicts;
+    UndoController m_undo;
+    RecentlyDeletedController m_recentlyDeleted;
     TrackerController m_trackers;
     DayController m_days;
     RecurrenceController m_recurrences;

@@ -417,6 +417,16 @@
     </message>
 </context>
 <context>
+    <name>daybook::EditRunner</name>
+    <message numerus="yes">
+        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
+        <translation>
+            <numerusform>The task was stopped, but it had already changed or deleted %Ln record.</numerusform>
+            <numerusform>The task was stopped, but it had already changed or deleted %Ln records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::EntryActions</name>
     <message numerus="yes">
         <source>Cannot delete %Ln entry(s) at once. Select at most %1.</source>
@@ -495,20 +505,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>%Ln entry restored.</numerusform>
-            <numerusform>%Ln entries restored.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) changed back.</source>
-        <translation>
-            <numerusform>%Ln entry changed back.</numerusform>
-            <numerusform>%Ln entries changed back.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln entry(s) marked as income.</source>
         <translation>
             <numerusform>%Ln entry marked as income.</numerusform>
@@ -527,13 +523,6 @@
         <translation>
             <numerusform>%Ln entry marked as spending.</numerusform>
             <numerusform>%Ln entries marked as spending.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
-        <translation>
-            <numerusform>The task was stopped, but it had already changed or deleted %Ln record.</numerusform>
-            <numerusform>The task was stopped, but it had already changed or deleted %Ln records.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -713,6 +702,16 @@
         <translation>
             <numerusform>%Ln Day</numerusform>
             <numerusform>%Ln Days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecentlyDeletedController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
         </translation>
     </message>
 </context>
@@ -1052,6 +1051,30 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>The server returned its stored response for %Ln operation.</numerusform>
             <numerusform>The server returned its stored response for %Ln operations.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::UndoController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>%Ln entry moved to Recently Deleted.</numerusform>
+            <numerusform>%Ln entries moved to Recently Deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>%Ln entry restored.</numerusform>
+            <numerusform>%Ln entries restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>%Ln entry changed back.</numerusform>
+            <numerusform>%Ln entries changed back.</numerusform>
         </translation>
     </message>
 </context>

@@ -7059,6 +7059,23 @@ If you have moved the database, quit and put it back in this folder:
     </message>
 </context>
 <context>
+    <name>daybook::EditRunner</name>
+    <message>
+        <source>Changing entries…</source>
+        <translation>기록 변경 중…</translation>
+    </message>
+    <message>
+        <source>The task was stopped. Any changes that it has already made are kept.</source>
+        <translation>작업을 중지했습니다. 이미 적용된 변경 사항은 유지됩니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
+        <translation>
+            <numerusform>작업을 중지했지만 레코드 %Ln개는 이미 변경되거나 삭제되었습니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::EntryActions</name>
     <message>
         <source>The list has changed. Select the entries again.</source>
@@ -7262,59 +7279,15 @@ Write above and press Ctrl+Enter.</source>
             <numerusform>기록 %Ln개를 “%1” 트래커로 옮겼습니다.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The settings were changed back.</source>
-        <translation>설정을 되돌렸습니다.</translation>
-    </message>
-    <message>
-        <source>The tracker “%1” was removed.</source>
-        <translation>“%1” 트래커를 제거했습니다.</translation>
-    </message>
-    <message>
-        <source>The previous state of the tracker “%1” was restored.</source>
-        <translation>“%1” 트래커를 이전 상태로 복원했습니다.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln entry(s) moved to Recently Deleted.</source>
         <translation>
             <numerusform>기록 %Ln개를 최근 삭제한 기록으로 옮겼습니다.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) changed back.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 되돌렸습니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” (%2) was moved to Recently Deleted.</source>
-        <translation>“%1”(%2) 기록을 최근 삭제한 기록으로 옮겼습니다.</translation>
-    </message>
-    <message>
-        <source>“%1” (%2) was restored.</source>
-        <translation>“%1”(%2) 기록을 복원했습니다.</translation>
-    </message>
-    <message>
-        <source>The entry was changed back to “%1” (%2).</source>
-        <translation>기록을 “%1”(%2) 상태로 되돌렸습니다.</translation>
-    </message>
     <message>
         <source>The entry was saved, but the current filter hides it.</source>
         <translation>기록을 저장했지만 현재 필터 때문에 표시되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Redo</source>
-        <translation>다시 실행</translation>
-    </message>
-    <message>
-        <source>The settings of the tracker were changed back.</source>
-        <translation>트래커 설정을 되돌렸습니다.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln entry(s) marked as income.</source>
@@ -7335,20 +7308,6 @@ Write above and press Ctrl+Enter.</source>
         </translation>
     </message>
     <message>
-        <source>The task was stopped. Any changes that it has already made are kept.</source>
-        <translation>작업을 중지했습니다. 이미 적용된 변경 사항은 유지됩니다.</translation>
-    </message>
-    <message>
-        <source>Changing entries…</source>
-        <translation>기록 변경 중…</translation>
-    </message>
-    <message numerus="yes">
-        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
-        <translation>
-            <numerusform>작업을 중지했지만 레코드 %Ln개는 이미 변경되거나 삭제되었습니다.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The unit was corrected.</source>
         <translation>단위를 정정했습니다.</translation>
     </message>
@@ -7357,10 +7316,6 @@ Write above and press Ctrl+Enter.</source>
         <translation>
             <numerusform>기록 %Ln개를 올바른 값으로 유지했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The recurring entry was changed back.</source>
-        <translation>반복 기록을 되돌렸습니다.</translation>
     </message>
     <message>
         <source>Added an entry to %1.</source>
@@ -7379,30 +7334,6 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>The other payments to “%1” were labeled as “%2”.</source>
         <translation>거래처가 “%1”인 다른 결제에 “%2” 라벨을 지정했습니다.</translation>
-    </message>
-    <message>
-        <source>The tracker “%1” is no longer merged into “%2”.</source>
-        <translation>“%1” 트래커와 “%2” 트래커의 병합을 취소했습니다.</translation>
-    </message>
-    <message>
-        <source>The tracker “%1” was merged into “%2”.</source>
-        <translation>“%1” 트래커를 “%2” 트래커에 병합했습니다.</translation>
-    </message>
-    <message>
-        <source>The day is skipped again.</source>
-        <translation>이 날을 다시 건너뜁니다.</translation>
-    </message>
-    <message>
-        <source>The day is no longer skipped.</source>
-        <translation>이 날을 더 이상 건너뛰지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The skipped entries are due again.</source>
-        <translation>건너뛴 기록이 다시 예정되었습니다.</translation>
-    </message>
-    <message>
-        <source>The due entries were skipped again.</source>
-        <translation>예정된 기록을 다시 건너뛰었습니다.</translation>
     </message>
 </context>
 <context>
@@ -9042,6 +8973,15 @@ Last error: %2 %3</source>
     <message>
         <source>The queue is empty.</source>
         <translation>대기열이 비어 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecentlyDeletedController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11906,6 +11846,87 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Daybook</source>
         <translation>Daybook</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::UndoController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) moved to Recently Deleted.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 최근 삭제한 기록으로 옮겼습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) restored.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) changed back.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 되돌렸습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was moved to Recently Deleted.</source>
+        <translation>“%1”(%2) 기록을 최근 삭제한 기록으로 옮겼습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” (%2) was restored.</source>
+        <translation>“%1”(%2) 기록을 복원했습니다.</translation>
+    </message>
+    <message>
+        <source>The entry was changed back to “%1” (%2).</source>
+        <translation>기록을 “%1”(%2) 상태로 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” is no longer merged into “%2”.</source>
+        <translation>“%1” 트래커와 “%2” 트래커의 병합을 취소했습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” was merged into “%2”.</source>
+        <translation>“%1” 트래커를 “%2” 트래커에 병합했습니다.</translation>
+    </message>
+    <message>
+        <source>The day is skipped again.</source>
+        <translation>이 날을 다시 건너뜁니다.</translation>
+    </message>
+    <message>
+        <source>The day is no longer skipped.</source>
+        <translation>이 날을 더 이상 건너뛰지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The skipped entries are due again.</source>
+        <translation>건너뛴 기록이 다시 예정되었습니다.</translation>
+    </message>
+    <message>
+        <source>The due entries were skipped again.</source>
+        <translation>예정된 기록을 다시 건너뛰었습니다.</translation>
+    </message>
+    <message>
+        <source>The recurring entry was changed back.</source>
+        <translation>반복 기록을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The settings of the tracker were changed back.</source>
+        <translation>트래커 설정을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The settings were changed back.</source>
+        <translation>설정을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” was removed.</source>
+        <translation>“%1” 트래커를 제거했습니다.</translation>
+    </message>
+    <message>
+        <source>The previous state of the tracker “%1” was restored.</source>
+        <translation>“%1” 트래커를 이전 상태로 복원했습니다.</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>다시 실행</translation>
     </message>
 </context>
 <context>

@@ -51,10 +51,10 @@ private Q_SLOTS:
         QVERIFY(store().mergeTracker(TrackerMapping::identity(trackers.forId(driver().trackerId(u"Weight"_s)),
                                                               trackers.forId(target.id))));
         QCOMPARE(messageAfter("undoAction"),
-                 EntryController::tr("The tracker “%1” is no longer merged into “%2”.")
+                 UndoController::tr("The tracker “%1” is no longer merged into “%2”.")
                      .arg(u"Weight"_s, u"Mass"_s));
         QCOMPARE(messageAfter("redoAction"),
-                 EntryController::tr("The tracker “%1” was merged into “%2”.").arg(u"Weight"_s, u"Mass"_s));
+                 UndoController::tr("The tracker “%1” was merged into “%2”.").arg(u"Weight"_s, u"Mass"_s));
     }
 
     void undoOfSkipNamesDay()
@@ -62,8 +62,8 @@ private Q_SLOTS:
         Tracker tracker = store().trackers()->forId(driver().trackerId(u"Weight"_s));
         tracker.skippedDays.insert(QDate(2026, 1, 5));
         QVERIFY(store().saveTracker(tracker));
-        QCOMPARE(messageAfter("undoAction"), EntryController::tr("The day is no longer skipped."));
-        QCOMPARE(messageAfter("redoAction"), EntryController::tr("The day is skipped again."));
+        QCOMPARE(messageAfter("undoAction"), UndoController::tr("The day is no longer skipped."));
+        QCOMPARE(messageAfter("redoAction"), UndoController::tr("The day is skipped again."));
     }
 
     void undoOfSkipNamesDueEntries()
@@ -74,8 +74,8 @@ private Q_SLOTS:
             {store().newId(), {{testtrackers::entryOf(rent, today, {"900"}), {}, today}}});
         QVERIFY(store().saveTracker(rent));
         QVERIFY(store().skipDueItems(dueItems(store(), store().trackers()->forId(rent.id), today).value()));
-        QCOMPARE(messageAfter("undoAction"), EntryController::tr("The skipped entries are due again."));
-        QCOMPARE(messageAfter("redoAction"), EntryController::tr("The due entries were skipped again."));
+        QCOMPARE(messageAfter("undoAction"), UndoController::tr("The skipped entries are due again."));
+        QCOMPARE(messageAfter("redoAction"), UndoController::tr("The due entries were skipped again."));
     }
 
     void restoresUndoneEntryAfterRestart()

@@ -121,7 +121,7 @@ void TestBulkEdits::importAndWait(int count)
 /// Starts deleting all \p count entries in a job that cannot finish.
 void TestBulkEdits::deleteHalfAndAwaitCancellation(int count)
 {
-    m_application->workspace().entries().applyEdit(
+    m_application->workspace().edits().applyEdit(
         count, [count, ids = store().entryIds().value()](RecordStore &target) {
             return target.applyInBatches(MutationKind::Delete, {}, ids, [&](const Record &record) {
                 while (record.id == ids[count / 2] && !target.progress().isCanceled())

@@ -1,0 +1,87 @@
+#include "app/controllers/editrunner.h"
+
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/progressdialog.h"
+
+namespace daybook {
+
+EditRunner::EditRunner(AccountSession &session, MainWindow &window)
+    : m_session(session),
+      m_store(session.store()),
+      m_window(window)
+{
+    connect(&m_job, &BulkEditJob::recordsChanged, this,
+            [this] { m_session.database().internals().reloadRecords(); });
+    connect(&m_job, &BulkEditJob::finished, this,
+            [this](const Result<void> &result, const UndoHistory &history) {
+                m_session.updateViewState();
+                m_store.restoreUndoHistory(history);
+                m_session.database().internals().reloadRecords();
+                if (!m_job.isBusy())
+                    m_progress.reset();
+                m_handlers.takeFirst()(result);
+                if (!result && result.error().kind == ErrorKind::Canceled)
+                    showStopped();
+            });
+    connect(&m_job, &BulkEditJob::progressChanged, this, [this](double fraction) {
+        if (m_progress)
+            m_progress->setFraction(fraction);
+    });
+    connect(&m_store, &EntryStore::undoStateChanged, this, [this] {
+        m_nextSteps = {makeLargeList(m_store.changesToRevert(UndoHistory::Direction::Undo)),
+                       makeLargeList(m_store.changesToRevert(UndoHistory::Direction::Redo))};
+    });
+}
+
+void EditRunner::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished)
+{
+    if (!onFinished)
+        onFinished = [this](const Result<void> &result) { reportIfFailed(result); };
+    if (entryCount <= BulkEditJob::maxSynchronousEntries) {
+        onFinished(edit(m_store));
+        return;
+    }
+    if (!m_job.isBusy())
+        m_undoStateBeforeJob = m_store.undoState();
+    m_progress.reset(new ProgressDialog(m_window.windowTitle(), tr("Changing entries…"), &m_window));
+    connect(m_progress.get(), &QProgressDialog::canceled, &m_job, &BulkEditJob::cancel);
+    m_handlers += onFinished;
+    m_job.start(m_store, edit);
+    m_session.updateViewState();
+}
+
+void EditRunner::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)
+{
+    QList<RecordChange> lastStep;
+    if (entryCount <= BulkEditJob::maxSynchronousEntries)
+        lastStep = m_store.changesToRevert(UndoHistory::Direction::Undo);
+    const auto earlier = makeLargeList(std::move(lastStep));
+    applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
+        // An edit that changes nothing adds no undo step.
+        if (reportIfFailed(result) && m_store.changesToRevert(UndoHistory::Direction::Undo) != *earlier)
+            m_window.message().showUndoable(text);
+    });
+}
+
+bool EditRunner::reportIfFailed(const Result<void> &result)
+{
+    if (!result && result.error().kind == ErrorKind::Canceled)
+        return false; // See showStopped().
+    return reportIfFailed(result, m_window.message());
+}
+
+void EditRunner::showStopped()
+{
+    const QString text = tr("The task was stopped. Any changes that it has already made are kept.");
+    Q_EMIT stopped(text);
+    // Offer Undo only if the edit has added a step. A stopped undo leaves a step to redo instead.
+    const UndoState state = m_store.undoState();
+    if (state != m_undoStateBeforeJob && state.undoRecordCount > 1 && !state.redo)
+        m_window.message().showUndoable(
+            tr("The task was stopped, but it had already changed or deleted %Ln record(s).", nullptr,
+               static_cast<int>(state.undoRecordCount)));
+    else
+        m_window.message().showSuccess(text);
+}
+
+} // namespace daybook

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "app/controllers/accountsession.h"
+#include "app/jobs/bulkeditjob.h"
+#include "ui/presentation/errortext.h"
+#include "ui/presentation/largelist.h"
+#include "ui/widgets/dialogpointer.h"
+
+namespace daybook {
+
+class MainWindow;
+class ProgressDialog;
+
+/// Runs the edits of one account's controllers, and reports their results. Lives on the GUI thread.
+class EditRunner final : public QObject
+{
+    Q_OBJECT
+
+public:
+    using ResultHandler = std::function<void(const Result<void> &)>;
+
+    EditRunner(AccountSession &session, MainWindow &window); ///< Both must outlive the runner.
+
+    bool isBusy() const { return m_job.isBusy(); }
+    /// Runs \p edit immediately, or in the background if \p entryCount exceeds
+    /// BulkEditJob::maxSynchronousEntries.
+    ///
+    /// Afterwards calls \p onFinished on the GUI thread, unless the runner has been destroyed. Without
+    /// \p onFinished, the window shows a failure. If the user stops the edit, the window reports that, and
+    /// the result is ErrorKind::Canceled.
+    void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
+    /// Runs \p edit like applyEdit(), and then confirms it with \p text and an Undo button.
+    void applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text);
+
+    /// Returns true on success. Otherwise shows the error in \p view, which keeps the user's input.
+    template<typename Value, typename View>
+    bool reportIfFailed(const Result<Value> &result, View &view)
+    {
+        if (result)
+            return true;
+        view.showError(errorText(result.error()));
+        m_session.reportFailure(result.error());
+        return false;
+    }
+    bool reportIfFailed(const Result<void> &result); ///< Uses the message of the window.
+
+Q_SIGNALS:
+    void stopped(const QString &text); ///< \p text reports that the user has stopped an edit.
+
+private:
+    void showStopped();
+
+    AccountSession &m_session;
+    EntryStore &m_store;
+    MainWindow &m_window;
+    QList<ResultHandler> m_handlers; ///< One for each queued edit, oldest first.
+    DialogPointer<ProgressDialog> m_progress;
+    UndoState m_undoStateBeforeJob;
+    /// Shares the next undo and redo steps, so that the store does not destroy a large step on the GUI
+    /// thread.
+    QList<LargeList<RecordChange>> m_nextSteps;
+    BulkEditJob m_job;
+};
+
+} // namespace daybook
