@@ -159,6 +159,7 @@ target_link_libraries(daybook_formats PUBLIC daybook_tracker PRIVATE daybook_pro
 add_library(daybook_entrystore STATIC
   import/importwriter.cpp import/importwriter.h
   recurring/dueitems.cpp recurring/dueitems.h
+  recurring/editing/recurrenceeditor.cpp recurring/editing/recurrenceeditor.h
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h

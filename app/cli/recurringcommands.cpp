@@ -6,6 +6,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
 #include "models/recurring/dueitems.h"
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -91,8 +92,7 @@ bool isRuleName(const QString &name, const Recurrence &rule)
 /// Returns the rules that have an occurrence after \p today.
 QList<TrackerRule> runningRules(QList<TrackerRule> rules, QDate today)
 {
-    rules.removeIf(
-        [today](const TrackerRule &listed) { return listed.rule.next(today.addDays(1)).isNull(); });
+    rules.removeIf([today](const TrackerRule &listed) { return !listed.rule.isRunning(today); });
     return rules;
 }
 
@@ -153,7 +153,7 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         edited.rule.until = today;
     else if (!arguments.until.isNull())
         edited.rule.until = arguments.until.days(present).to;
-    TRY(store->saveRecurrence(edited.tracker, edited.rule));
+    TRY(RecurrenceEditor(*store).saveRecurrence(edited.tracker, edited.rule));
     context.notifyDataChanged();
     printRules(context, {edited}, today);
     return ExitCode::Success;
@@ -300,7 +300,7 @@ Result<ExitCode> runDueSkip(const CommandContext &context, const DueArguments &a
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
-    TRY(store->skipDueItems(items));
+    TRY(RecurrenceEditor(*store).skipDueItems(items));
     context.notifyDataChanged();
     context.console.printResult({{u"skipped"_s, items.size()}}, u"Skipped items: %1\n"_s.arg(items.size()));
     return ExitCode::Success;
@@ -314,7 +314,7 @@ Result<ExitCode> runDueUse(const CommandContext &context, const DueArguments &ar
     items.removeIf([](const DueItem &item) { return !item.similar; });
     if (items.isEmpty() && !arguments.all)
         return Error{ErrorKind::NotFound, u"The item has no similar entry. Add it or skip it."_s};
-    TRY(store->useSimilarEntries(items));
+    TRY(RecurrenceEditor(*store).useSimilarEntries(items));
     context.notifyDataChanged();
     context.console.printResult({{u"used"_s, items.size()}},
                                 u"Used %1.\n"_s.arg(formatEntryCount(items.size())));

@@ -1,5 +1,6 @@
 #include "app/controllers/recurrencecontroller.h"
 
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/recurring/dueitemdialog.h"
@@ -29,11 +30,11 @@ void RecurrenceController::run(DueItemList::Command command, const QList<DueItem
     case DueItemList::Command::EditAndAdd: return editAndAdd(items.first());
     case DueItemList::Command::UseSimilar:
         return m_context.edits.applyUndoable(
-            count, [items](EntryStore &store) { return store.useSimilarEntries(items); },
+            count, [items](EntryStore &store) { return RecurrenceEditor(store).useSimilarEntries(items); },
             tr("The existing entry now counts as the recurring entry."));
     case DueItemList::Command::SkipEntries:
         return m_context.edits.applyUndoable(
-            count, [items](EntryStore &store) { return store.skipDueItems(items); },
+            count, [items](EntryStore &store) { return RecurrenceEditor(store).skipDueItems(items); },
             tr("%Ln entry(s) skipped.", nullptr, count));
     }
 }
@@ -105,7 +106,7 @@ bool RecurrenceController::showRules()
     m_tracker = trackers->forId(m_tracker.id);
     const QDate day = today();
     QList<Recurrence> rules = m_tracker.recurrences;
-    rules.removeIf([day](const Recurrence &rule) { return rule.upcomingTerms(day).isEmpty(); });
+    rules.removeIf([day](const Recurrence &rule) { return !rule.isRunning(day); });
     m_list->setRules(m_tracker, rules, day);
     return !rules.isEmpty();
 }
@@ -128,7 +129,7 @@ Result<void> RecurrenceController::save(Recurrence rule)
 {
     if (rule.id.isNull())
         rule.id = m_context.store.newId();
-    TRY(m_context.store.saveRecurrence(m_tracker, rule));
+    TRY(RecurrenceEditor(m_context.store).saveRecurrence(m_tracker, rule));
     showRules();
     return {};
 }

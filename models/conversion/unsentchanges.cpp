@@ -2,6 +2,7 @@
 
 #include "models/conversion/exportcopies.h"
 #include "models/conversion/knowndefinitions.h"
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "models/store/entrystore.h"
 
 namespace daybook {
@@ -107,7 +108,7 @@ private:
                 TRY(m_store.replayEdit(current.id, edited, *operation.baseVersion));
             } else if (current.server->version == operation.baseVersion) {
                 TRY(m_store.remove(current));
-                TRY(m_entries.skipDueItems({{EntryFields::from(current.fields)}}));
+                TRY(RecurrenceEditor(m_entries).skipDueItems({{EntryFields::from(current.fields)}}));
             }
             return m_store.discardChange(record.id);
         });

@@ -5,7 +5,9 @@
 
 namespace daybook {
 
+class Query;
 class RecordReader;
+struct TrackerMapping;
 
 /// Returns the items of \p tracker that are due on or before \p lastDay, oldest first. Only an active tracker
 /// has such items. Returns at most 1,000 for each rule, because the clock may be wrong. Writes nothing.
@@ -18,7 +20,11 @@ Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &track
 std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
                                        const OffsetDateTime &now, int dayStartHour);
 
-/// Returns the Occurrence::period of each entry that names the rule \p ruleId.
+Query entriesOfRule(const RecordId &ruleId); ///< selects the entries that name the rule
+/// Returns the Occurrence::period of each of the entriesOfRule().
 Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId &ruleId);
+
+/// Returns one of each two equal entries that similar rules of \p mapping have for the same period.
+Result<QList<RecordId>> recurringDuplicates(const RecordReader &reader, const TrackerMapping &mapping);
 
 } // namespace daybook

@@ -62,42 +62,6 @@ Result<QMap<RecordId, RecordId>> entriesByRow(const RecordReader &reader, const 
     return entries;
 }
 
-/// Returns one of each two equal entries that similar rules of the trackers of \p mapping have for the same
-/// period.
-Result<QList<RecordId>> recurringDuplicates(const RecordReader &reader, const TrackerMapping &mapping)
-{
-    const auto entriesByPeriod = [&reader](const Tracker &tracker,
-                                           const RecordId &ruleId) -> Result<QMap<QString, Entry>> {
-        TRY_ASSIGN(
-            const auto records,
-            reader.records(Query(entryCollection().name).where(u"rule"_s, Query::Equal, ruleId.toString())));
-        QMap<QString, Entry> entries;
-        for (const Record &record : records) {
-            if (const Entry entry = Entry::from(record); entry.fields.trackerId == tracker.id)
-                entries.insert(entry.fields.occurrence->period, entry);
-        }
-        return entries;
-    };
-    // The kept entry is the one with a bank row, or else with more text.
-    const auto rank = [](const Entry &entry) {
-        return std::tuple(entry.hasImportedRow(), entry.fields.note.size() + entry.fields.label.size(),
-                          entry.id);
-    };
-    QList<RecordId> duplicates;
-    for (const auto rules = TrackerMerge::of(mapping).droppedRules;
-         const auto &[inTarget, inSource] : rules.asKeyValueRange()) {
-        TRY_ASSIGN(const auto sources, entriesByPeriod(mapping.source, inSource));
-        TRY_ASSIGN(const auto targets, entriesByPeriod(mapping.target, inTarget));
-        for (const auto &[period, entry] : sources.asKeyValueRange()) {
-            const auto moved = mapping.apply(entry.fields);
-            if (const auto twin = targets.constFind(period);
-                twin != targets.cend() && moved && moved->values == twin->fields.values)
-                duplicates += rank(entry) < rank(*twin) ? entry.id : twin->id;
-        }
-    }
-    return duplicates;
-}
-
 /// Returns the changes that record in the source of \p mapping that its target has taken over.
 QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
 {
@@ -114,40 +78,6 @@ QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
     source.mergedFields = mapping.keys;
     source.mergedProperties = movableProperties(source);
     return trackerChanges(source) + copiedSettingChanges(source);
-}
-
-/// Returns the whole period of \p item, so that it stays skipped if the rule gets another day. Returns only
-/// its day if a change of the schedule has put other items into that period.
-DateRange daysToSkip(const Recurrence &rule, const DueItem &item)
-{
-    const DateRange period = daysOf(item.occurrence());
-    const QDate following = rule.next(item.day().addDays(1));
-    const bool isAlone = rule.next(period.from) == item.day() && !period.contains(following);
-    return isAlone ? period : DateRange{item.day(), item.day()};
-}
-
-/// Lets \p rule skip its new periods in the time that entries have settled under its \p previous schedule.
-void keepPeriodsSettled(Recurrence &rule, const Recurrence &previous, const QSet<QString> &settled,
-                        QDate today)
-{
-    const auto isOpenNow = [&](QDate day) { return !settled.contains(rule.occurrenceOn(day).period); };
-    for (const QString &period : settled) {
-        // The entry covers the days until the next scheduled one.
-        const DateRange days = daysOf({rule.id, period});
-        if (!days.isBounded())
-            continue;
-        const QDate scheduled = previous.next(days.from);
-        const QDate end = std::max(days.to, previous.next(days.to.addDays(1)).addDays(-1));
-        const QDate last = std::min(end, std::max(scheduled, today.addDays(-1)));
-        for (QDate day = rule.next(days.from); day.isValid() && day <= last;
-             day = rule.next(day.addDays(1))) {
-            const Occurrence occurrence = rule.occurrenceOn(day);
-            const QDate earlier = previous.next(daysOf(occurrence).from);
-            const bool wasScheduled = earlier.isValid() && previous.occurrenceOn(earlier) == occurrence;
-            if (isOpenNow(day) && !wasScheduled)
-                rule.skip({day, day});
-        }
-    }
 }
 
 } // namespace
@@ -173,9 +103,8 @@ Result<RecordId> EntryStore::insertEntry(const EntryFields &fields)
     if (!fields.occurrence)
         return create(entryCollection().name, fields);
     const Occurrence &occurrence = *fields.occurrence;
-    TRY_ASSIGN(const qint64 settling, count(Query(entryCollection().name)
-                                                .where(u"rule"_s, Query::Equal, occurrence.ruleId.toString())
-                                                .where(u"period"_s, Query::Equal, occurrence.period)));
+    TRY_ASSIGN(const qint64 settling,
+               count(entriesOfRule(occurrence.ruleId).where(u"period"_s, Query::Equal, occurrence.period)));
     if (settling > 0)
         return settledPeriodError();
     TRY_ASSIGN(const auto results, insert(entryCollection().name, {{occurrence.entryId(), fields}},
@@ -379,62 +308,6 @@ Result<void> EntryStore::restoreTracker(Tracker tracker)
     TRY_ASSIGN(const QDate day, today());
     tracker.setState(TrackerState::Active, day);
     return apply(MutationKind::Edit, trackerChanges(tracker));
-}
-
-// --- Recurring entries -------------------------------------------------------------------------------------
-
-Result<void> EntryStore::saveRecurrence(Tracker tracker, Recurrence rule)
-{
-    TRY_ASSIGN(const QDate day, today());
-    const auto previous = std::ranges::find(tracker.recurrences, rule.id, &Recurrence::id);
-    const bool isNew = previous == tracker.recurrences.end();
-    // A rule can be ended even if its values no longer fit the tracker.
-    if (EntryFields &entry = rule.terms.last().entry; isNew || entry != previous->terms.constLast().entry) {
-        entry.recordedAt = day;
-        TRY_ASSIGN(const CheckedEntry checked, checkEntry(entry, tracker));
-        entry = checked.fields();
-    }
-    if (isNew) {
-        tracker.recurrences += rule;
-    } else {
-        TRY_ASSIGN(const auto settled, settledPeriods(*this, rule.id));
-        keepPeriodsSettled(rule, *previous, settled, day);
-        *previous = rule;
-    }
-    if (!tracker.isActive() && tracker.inactiveSince.isNull())
-        tracker.inactiveSince = day;
-    return apply(MutationKind::Edit, trackerChanges(tracker));
-}
-
-Result<void> EntryStore::skipDueItems(const QList<DueItem> &items)
-{
-    TRY_ASSIGN(const auto stored, trackerRecords(*this));
-    QList<RecordChange> changes;
-    for (QList<Tracker> all = TrackerList(stored).all(); Tracker & tracker : all) {
-        if (tracker.recurrences.isEmpty())
-            continue;
-        for (const DueItem &item : items) {
-            const auto rule =
-                std::ranges::find(tracker.recurrences, item.occurrence().ruleId, &Recurrence::id);
-            if (rule != tracker.recurrences.end())
-                rule->skip(daysToSkip(*rule, item));
-        }
-        changes += settingChanges(tracker, {});
-    }
-    return apply(MutationKind::Edit, changes);
-}
-
-Result<void> EntryStore::useSimilarEntries(const QList<DueItem> &items)
-{
-    QList<RecordChange> changes;
-    for (const DueItem &item : items) {
-        if (!item.similar)
-            continue;
-        EntryFields settling = item.similar->fields;
-        settling.occurrence = item.entry.occurrence;
-        changes.append({item.similar->id, item.similar->fields, settling, entryCollection().name});
-    }
-    return apply(MutationKind::Edit, changes);
 }
 
 // --- Actions on many entries -------------------------------------------------------------------------------

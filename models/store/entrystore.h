@@ -3,7 +3,6 @@
 #include "models/calendar/calendar.h"
 #include "models/checks/checkedentry.h"
 #include "models/query/entryfilter.h"
-#include "models/recurring/rule/dueitem.h"
 #include "models/store/daybookschema.h"
 #include "models/subjects/money/payment.h"
 #include "models/tracker/editing/trackermerge.h"
@@ -81,15 +80,6 @@ public:
     Result<void> archiveTracker(Tracker tracker);
     Result<void> restoreTracker(Tracker tracker); ///< see archiveTracker()
 
-    /// Adds \p rule to \p tracker, or replaces the rule with its id. Another schedule reopens no settled
-    /// period. Fails like checkEntry() for the last term.
-    Result<void> saveRecurrence(Tracker tracker, Recurrence rule);
-    /// Settles \p items without entries, as one undo step.
-    Result<void> skipDueItems(const QList<DueItem> &items);
-    /// Settles each of \p items with its DueItem::similar entry, as one undo step. Ignores the items without
-    /// one.
-    Result<void> useSimilarEntries(const QList<DueItem> &items);
-
     /// Applies \p corrections to the entries of \p edited, or only to \p ids, and to its settings. Then saves
     /// \p edited like saveTracker(). It is one undo step, and repeating it after an interruption finishes it.
     ///
@@ -151,6 +141,7 @@ public:
 
 private:
     friend class ImportWriter; // Takes checked entries, and stores them under the ids of their rows.
+    friend class RecurrenceEditor;
 
     EntryStore() = default;
 

@@ -1,4 +1,5 @@
 #include "models/recurring/dueitems.h"
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
@@ -73,7 +74,8 @@ private Q_SLOTS:
         rent.recurrences.append(
             {store().newId(), {{testtrackers::entryOf(rent, today, {"900"}), {}, today}}});
         QVERIFY(store().saveTracker(rent));
-        QVERIFY(store().skipDueItems(dueItems(store(), store().trackers()->forId(rent.id), today).value()));
+        QVERIFY(RecurrenceEditor(store()).skipDueItems(
+            dueItems(store(), store().trackers()->forId(rent.id), today).value()));
         QCOMPARE(messageAfter("undoAction"), UndoController::tr("The skipped entries are due again."));
         QCOMPARE(messageAfter("redoAction"), UndoController::tr("The due entries were skipped again."));
     }

@@ -3,6 +3,7 @@
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
 #include "models/recurring/dueitems.h"
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/fieldsjson.h"
@@ -280,7 +281,7 @@ bool TrackerUser::saveRule(const Tracker &tracker)
                   {.weekdays = 1 << randomInt(7), .interval = pick<int>({1, 1, 2})},
                   today.addDays(randomInt(28) - 20)},
                  today);
-    return bool(m_store->saveRecurrence(tracker, rule));
+    return bool(RecurrenceEditor(*m_store).saveRecurrence(tracker, rule));
 }
 
 bool TrackerUser::settleDueItem()
@@ -298,7 +299,7 @@ bool TrackerUser::settleDueItem()
     const auto checked = checkEntry(entry, tracker);
     m_trace.log("settles "_L1 + entry.note);
     if (!checked || randomInt(4) == 0) {
-        unwrap(m_store->skipDueItems({item}));
+        unwrap(RecurrenceEditor(*m_store).skipDueItems({item}));
     } else if (m_store->addEntry(*checked)) {
         m_oracle.recordEntry(
             {entry.note,

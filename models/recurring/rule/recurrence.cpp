@@ -1,5 +1,7 @@
 #include "models/recurring/rule/recurrence.h"
 
+#include "sync/internal/textsearch.h"
+
 #include <DaybookSync/FieldsJson>
 
 #include <bit>
@@ -202,6 +204,17 @@ void Recurrence::skip(DateRange days)
 bool Recurrence::isSkipped(QDate day) const
 {
     return std::ranges::any_of(skipped, [day](const DateRange &days) { return days.contains(day); });
+}
+
+bool areSimilarRules(const Recurrence &a, const Recurrence &b)
+{
+    const EntryFields &first = a.terms.last().entry;
+    const EntryFields &second = b.terms.last().entry;
+    const bool overlap = a.next(b.start()).isValid() && b.next(a.start()).isValid();
+    const bool haveSameText = foldText(first.note + first.label) == foldText(second.note + second.label) ||
+                              (!first.note.isEmpty() && foldText(first.note) == foldText(second.note));
+    return overlap && a.terms.last().periodUnit() == b.terms.last().periodUnit() &&
+           (haveSameText || first.values == second.values);
 }
 
 } // namespace daybook

@@ -41,6 +41,7 @@ struct Recurrence
     const Term &termOn(QDate day) const;
     /// Returns the first day on or after \p day that has an occurrence, or a null date.
     QDate next(QDate day) const;
+    bool isRunning(QDate today) const { return next(today.addDays(1)).isValid(); } ///< after \p today
     /// Returns the terms that have an occurrence after \p today, each starting with its first such day.
     QList<Term> upcomingTerms(QDate today) const;
     /// Returns the period that contains \p day. Weeks start on Monday, and months on the first.
@@ -64,5 +65,7 @@ struct Recurrence
 
 /// Returns the days of the period of \p occurrence, or an unbounded range if the period is invalid.
 DateRange daysOf(const Occurrence &occurrence);
+/// Returns true if a user has probably created both rules for the same purpose.
+bool areSimilarRules(const Recurrence &a, const Recurrence &b);
 
 } // namespace daybook

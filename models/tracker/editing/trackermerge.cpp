@@ -41,18 +41,6 @@ QString withKeys(const QString &formula, const QMap<QString, QString> &keys)
     return result;
 }
 
-/// Returns true if a user has probably created both rules for the same purpose.
-bool areSimilarRules(const Recurrence &a, const Recurrence &b)
-{
-    const EntryFields &first = a.terms.last().entry;
-    const EntryFields &second = b.terms.last().entry;
-    const bool overlap = a.next(b.start()).isValid() && b.next(a.start()).isValid();
-    const bool haveSameText = foldText(first.note + first.label) == foldText(second.note + second.label) ||
-                              (!first.note.isEmpty() && foldText(first.note) == foldText(second.note));
-    return overlap && a.terms.last().periodUnit() == b.terms.last().periodUnit() &&
-           (haveSameText || first.values == second.values);
-}
-
 /// Copies the settings of a source into a target, and collects the contradictions.
 class SettingMerger
 {

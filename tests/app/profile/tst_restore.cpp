@@ -1,5 +1,6 @@
 #include "app/profile/restore.h"
 #include "models/recurring/dueitems.h"
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -44,7 +45,7 @@ private Q_SLOTS:
                                            m_start);
         unwrap(store().saveTracker(edited));
         m_fixture->clock.advance(std::chrono::days(4));
-        unwrap(store().skipDueItems(due().last(1)));
+        unwrap(RecurrenceEditor(store()).skipDueItems(due().last(1)));
         addDueItems();
         const QList<Entry> entries = unwrap(store().entries());
         QCOMPARE(entries.size(), 4);

@@ -1,5 +1,6 @@
 #include "models/recurring/dueitems.h"
 
+#include "models/recurring/editing/recurrenceeditor.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -45,7 +46,7 @@ struct Fixture : StoreFixture
         Recurrence rule = tracker(name).recurrences.value(0, {store->newId()});
         rule.setTerm({entryOf(tracker(), {}, {amount}), *Schedule::fromString(days), from},
                      unwrap(store->today()));
-        unwrap(store->saveRecurrence(tracker(name), rule));
+        unwrap(RecurrenceEditor(*store).saveRecurrence(tracker(name), rule));
     }
 
     /// Returns the due days. A question mark follows if a similar entry exists.
@@ -77,7 +78,7 @@ private Q_SLOTS:
         edited.recordedAt = day(3, 1);
         edited.label = u"Home"_s;
         unwrap(f.store->editEntry(added, checked(edited)));
-        unwrap(f.store->skipDueItems({items[1]}));
+        unwrap(RecurrenceEditor(*f.store).skipDueItems({items[1]}));
         QCOMPARE(f.due(), u"3/1"_s);
         for (int step = 0; step < 3; ++step)
             unwrap(f.store->undo());
@@ -154,7 +155,7 @@ private Q_SLOTS:
         unwrap(f.addEntry(entryOf(f.tracker(), day(2, 1), {"45"})));
         f.setRule(u"1"_s, day(2, 1));
         QCOMPARE(f.due(), u"2/1 3/1?"_s);
-        unwrap(f.store->useSimilarEntries(f.items()));
+        unwrap(RecurrenceEditor(*f.store).useSimilarEntries(f.items()));
         QCOMPARE(f.due(), u"2/1"_s);
         QCOMPARE(liveEntryCount(*f.store), 2);
 
