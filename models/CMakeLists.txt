@@ -160,8 +160,10 @@ add_library(daybook_entrystore STATIC
   import/importwriter.cpp import/importwriter.h
   recurring/dueitems.cpp recurring/dueitems.h
   recurring/editing/recurrenceeditor.cpp recurring/editing/recurrenceeditor.h
+  store/bulkeditor.cpp store/bulkeditor.h
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
+  store/entryqueries.cpp store/entryqueries.h
   store/entrystore.cpp store/entrystore.h
   store/importedcopies.cpp store/importedcopies.h
   store/readingquery.cpp store/readingquery.h

@@ -7,6 +7,7 @@
 #include "app/platform/terminal.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/singleinstance.h"
+#include "models/store/entryqueries.h"
 #include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
 

@@ -3,6 +3,8 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/profile/sampledata.h"
+#include "models/store/bulkeditor.h"
+#include "models/store/importedcopies.h"
 #include "models/subjects/money/labelbudget.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
@@ -686,7 +688,7 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     TRY(checkMergeAnswers(context.console, mapping, arguments.answers));
     QList<RecordId> duplicates;
     if (arguments.removesDuplicates.value_or(true)) {
-        TRY_ASSIGN(duplicates, store->findDuplicates(mapping));
+        TRY_ASSIGN(duplicates, findDuplicates(*store, mapping));
     }
     if (!duplicates.isEmpty() && !arguments.removesDuplicates) {
         constexpr qsizetype maxExamples = 20;
@@ -702,7 +704,7 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
             u"to keep one copy of each, or add --duplicates keep."_s.arg(formatEntryCount(duplicates.size())),
             u"MERGE_QUESTION"_s};
     }
-    const auto merged = store->mergeTracker(mapping, arguments.answers, duplicates);
+    const auto merged = BulkEditor(*store).mergeTracker(mapping, arguments.answers, duplicates);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
     TRY(merged);
     for (const QString &warning : removedFieldWarnings(mapping))
@@ -767,7 +769,7 @@ Result<ExitCode> runCombineFields(const CommandContext &context, const CombineAr
     const auto combine = [&arguments](EntryStore &store, const Tracker &tracker) -> Result<void> {
         TRY_ASSIGN(const QString fromKey, findFieldKey(tracker, arguments.field));
         TRY_ASSIGN(const QString toKey, findFieldKey(tracker, arguments.targetField));
-        return store.combineFields(tracker, fromKey, toKey);
+        return BulkEditor(store).combineFields(tracker, fromKey, toKey);
     };
     return changeTracker(context, arguments.name, combine);
 }
@@ -803,7 +805,7 @@ Result<ExitCode> runTrackerDelete(const CommandContext &context, const TrackerDe
         if (!context.console.confirm(consequence + " Delete it?"_L1))
             return Error{ErrorKind::Canceled, u"Nothing was deleted."_s};
     }
-    const auto deleted = store->deleteTracker(tracker);
+    const auto deleted = BulkEditor(*store).deleteTracker(tracker);
     context.notifyDataChanged(); // A failed deletion may have deleted some entries.
     TRY(deleted);
     context.console.printResult(

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "models/store/bulkeditor.h"
 #include "models/subjects/money/payment.h"
 #include "sync/internal/text.h"
 
@@ -173,7 +174,7 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
         correction.includesSensors = includesSensors;
     }
 
-    const auto corrected = store->correctUnits(tracker, corrections, entries.ids);
+    const auto corrected = BulkEditor(*store).correctUnits(tracker, corrections, entries.ids);
     context.notifyDataChanged(); // A failed correction may have changed some entries.
     TRY(corrected);
     const qint64 count = entries.countsByUnit.value(oldUnit);

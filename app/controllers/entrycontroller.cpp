@@ -1,5 +1,7 @@
 #include "app/controllers/entrycontroller.h"
 
+#include "models/store/bulkeditor.h"
+#include "models/store/entryqueries.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
@@ -114,7 +116,9 @@ void EntryController::connectEntryActions()
         [this](const QList<RecordId> &ids, const Tracker &tracker, const QList<UnitCorrection> &corrections) {
             m_context.edits.applyUndoable(
                 ids.size(),
-                [=](EntryStore &target) { return target.correctUnits(tracker, corrections, ids); },
+                [=](EntryStore &target) {
+                    return BulkEditor(target).correctUnits(tracker, corrections, ids);
+                },
                 tr("The unit was corrected."));
         });
     connect(actions, &EntryActions::retryRequested, this,
@@ -244,14 +248,14 @@ void EntryController::deleteEntries(const QList<RecordId> &ids)
 void EntryController::confirmEntries(const QList<RecordId> &ids)
 {
     m_context.edits.applyUndoable(
-        ids.size(), [ids](EntryStore &target) { return target.confirmEntries(ids); },
+        ids.size(), [ids](EntryStore &target) { return BulkEditor(target).confirmEntries(ids); },
         tr("%Ln entry(s) kept as correct.", nullptr, static_cast<int>(ids.size())));
 }
 
 void EntryController::changeLabel(const QList<RecordId> &ids, const QString &label)
 {
     m_context.edits.applyEdit(
-        ids.size(), [ids, label](EntryStore &target) { return target.setLabel(ids, label); },
+        ids.size(), [ids, label](EntryStore &target) { return BulkEditor(target).setLabel(ids, label); },
         [this, ids](const Result<void> &result) {
             constexpr qsizetype maxComparedEntries = 100;
             if (!m_context.edits.reportIfFailed(result) || ids.isEmpty() || ids.size() > maxComparedEntries)
@@ -296,7 +300,8 @@ void EntryController::offerLabel(const QList<RecordId> &ids, const EntryFields &
             .arg(payee, label);
     m_context.message.showWithButton(m_labelOfferText, tr("Label All"), [this, ids, payee, label] {
         m_context.edits.applyUndoable(
-            ids.size(), [ids, label](EntryStore &target) { return target.setMissingLabel(ids, label); },
+            ids.size(),
+            [ids, label](EntryStore &target) { return BulkEditor(target).setMissingLabel(ids, label); },
             tr("The other payments to “%1” were labeled as “%2”.").arg(payee, label));
     });
 }
@@ -317,14 +322,17 @@ void EntryController::setPaymentKind(PaymentKind kind)
     const auto count = static_cast<int>(ids.size());
     m_context.edits.applyUndoable(
         ids.size(),
-        [ids, tracker, kind](EntryStore &target) { return target.setPaymentKind(ids, tracker, kind); },
+        [ids, tracker, kind](EntryStore &target) {
+            return BulkEditor(target).setPaymentKind(ids, tracker, kind);
+        },
         markedPaymentsText(kind, count));
 }
 
 void EntryController::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
 {
     m_context.edits.applyUndoable(
-        ids.size(), [ids, mappings](EntryStore &entries) { return entries.moveEntries(ids, mappings); },
+        ids.size(),
+        [ids, mappings](EntryStore &entries) { return BulkEditor(entries).moveEntries(ids, mappings); },
         tr("%Ln entry(s) moved to “%1”.", nullptr, static_cast<int>(ids.size()))
             .arg(mappings.first().target.title()));
 }

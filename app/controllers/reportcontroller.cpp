@@ -2,6 +2,7 @@
 
 #include "app/jobs/reportloader.h"
 #include "models/export/exporter.h"
+#include "models/store/entryqueries.h"
 #include "ui/pages/entrypage.h"
 #include "ui/report/reportdialog.h"
 

@@ -1,5 +1,7 @@
 #include "app/controllers/trackercontroller.h"
 
+#include "models/store/bulkeditor.h"
+#include "models/store/importedcopies.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/entrytext.h"
@@ -78,18 +80,19 @@ void TrackerController::connectCommands()
             [this](const Tracker &edited, const QList<UnitCorrection> &corrections,
                    const std::optional<QList<RecordId>> &ids, QDate targetStart) {
                 applyToEntries(edited.id, [=](EntryStore &store) {
-                    return store.correctUnits(edited, corrections, ids, targetStart);
+                    return BulkEditor(store).correctUnits(edited, corrections, ids, targetStart);
                 });
             });
     connect(actions, &TrackerActions::combineRequested, this,
             [this](const Tracker &tracker, const QString &fromKey, const QString &toKey) {
                 applyToEntries(tracker.id, [=](EntryStore &store) {
-                    return store.combineFields(tracker, fromKey, toKey);
+                    return BulkEditor(store).combineFields(tracker, fromKey, toKey);
                 });
             });
     connect(actions, &TrackerActions::mergeRequested, this, &TrackerController::merge);
     connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
-        applyToEntries(tracker.id, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
+        applyToEntries(tracker.id,
+                       [tracker](EntryStore &store) { return BulkEditor(store).deleteTracker(tracker); });
     });
 }
 
@@ -124,14 +127,14 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
     const auto mergeUnlessDuplicates = [mapping, answers, duplicates, lines,
                                         trackers =
                                             m_context.state.trackers()](EntryStore &store) -> Result<void> {
-        TRY_ASSIGN(*duplicates, store.findDuplicates(mapping));
+        TRY_ASSIGN(*duplicates, findDuplicates(store, mapping));
         TRY_ASSIGN(const auto entries, readEntries(store, duplicates->mid(0, maxListedDuplicates)));
         for (const Entry &entry : entries)
             *lines += QStringList{recordedAtText(entryCollection(), entry.fields, {}),
                                   formatValues(trackers.forId(entry.fields.trackerId), entry.fields),
                                   entry.fields.note.simplified()}
                           .join(u'\t');
-        return duplicates->isEmpty() ? store.mergeTracker(mapping, answers) : Result<void>();
+        return duplicates->isEmpty() ? BulkEditor(store).mergeTracker(mapping, answers) : Result<void>();
     };
     applyToEntries(mapping.source.id, mergeUnlessDuplicates, [this, mapping, answers, duplicates, lines] {
         if (duplicates->isEmpty())
@@ -148,7 +151,7 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
             button->setObjectName(name);
             connect(button, &QPushButton::clicked, this, [this, mapping, answers, removed] {
                 applyToEntries(mapping.source.id, [mapping, answers, removed](EntryStore &store) {
-                    return store.mergeTracker(mapping, answers, removed);
+                    return BulkEditor(store).mergeTracker(mapping, answers, removed);
                 });
             });
         };

@@ -1,6 +1,7 @@
 #include "app/jobs/reportloader.h"
 
 #include "models/query/entryfilter.h"
+#include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/trackerview.h"

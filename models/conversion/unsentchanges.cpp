@@ -3,6 +3,7 @@
 #include "models/conversion/exportcopies.h"
 #include "models/conversion/knowndefinitions.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 
 namespace daybook {

@@ -4,15 +4,10 @@
 #include "models/checks/checkedentry.h"
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
-#include "models/subjects/money/payment.h"
-#include "models/tracker/editing/trackermerge.h"
-#include "models/tracker/editing/unitcorrection.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/RecordStore>
-
-#include <QStringList>
 
 #include <memory>
 
@@ -55,8 +50,6 @@ public:
     /// the
     /// last count, or all checks of a yes/no habit. An entry that also has a note or other values keeps them.
     Result<void> uncheck(const Tracker &tracker, QList<Entry> entries);
-    /// Records that the user keeps the unlikely values of the entries \p ids, as one undo step.
-    Result<void> confirmEntries(const QList<RecordId> &ids);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending
 
     /// Returns the ids of the first \p limit entries that match \p filter.
@@ -80,39 +73,9 @@ public:
     Result<void> archiveTracker(Tracker tracker);
     Result<void> restoreTracker(Tracker tracker); ///< see archiveTracker()
 
-    /// Applies \p corrections to the entries of \p edited, or only to \p ids, and to its settings. Then saves
-    /// \p edited like saveTracker(). It is one undo step, and repeating it after an interruption finishes it.
-    ///
-    /// The caller sets TrackerField::unit. Fails with InvalidValue unless that unit accepts
-    /// UnitCorrection::to.
-    Result<void> correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
-                              const std::optional<QList<RecordId>> &ids = {}, QDate targetStart = {});
     /// Counts the entries of the tracker \p trackerId by the unit of their value for \p fieldKey. Reads all
     /// of them.
     Result<QMap<QString, qint64>> unitCounts(const RecordId &trackerId, const QString &fieldKey) const;
-    /// Applies withCombinedFields() to \p tracker and combineValues() to its entries, as one undo step.
-    /// Changes nothing if one of them fails.
-    Result<void> combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey);
-    /// Moves the entries, settings and rules of the source of \p mapping to its target, and records that in
-    /// the source, as one undo step. Entries that TrackerMapping::apply() rejects stay in the source. The
-    /// entries \p duplicates, from findDuplicates(), are deleted instead.
-    ///
-    /// Fails like TrackerMapping::check(), and with InvalidArgument if \p answers leaves
-    /// TrackerMerge::openQuestions.
-    Result<void> mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers = {},
-                              const QList<RecordId> &duplicates = {});
-    /// Returns one copy of each imported row and recurring entry that both trackers of \p mapping have,
-    /// unless deleting it would lose an edit, and the result of findImportedCopies(). The choice does not
-    /// depend on the direction, so opposite merges cannot delete both copies.
-    Result<QList<RecordId>> findDuplicates(const TrackerMapping &mapping) const;
-    /// Returns true if the record \p id has changed since its creation, on any device.
-    Result<bool> isEdited(const RecordId &id) const;
-    /// Deletes the entries of \p tracker and marks it as deleted, as one undo step.
-    Result<void> deleteTracker(const Tracker &tracker);
-    /// Moves those of the entries \p ids that belong to a source of \p mappings to their common target, as
-    /// one undo step. Fails like TrackerMapping::check() and TrackerMapping::apply(), and then changes
-    /// nothing.
-    Result<void> moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
 
     /// Returns true if an account with \p trackers and \p settings needs shareSystemSettings().
     bool lacksSystemSettings(const TrackerList &trackers, const AccountSettings &settings) const;
@@ -120,13 +83,6 @@ public:
     /// no undo step. Call it before a sync. \returns true if it has changed a record.
     Result<bool> shareSystemSettings();
 
-    /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
-    Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
-    /// Works like setLabel(), but skips the entries that have a label.
-    Result<void> setMissingLabel(const QList<RecordId> &ids, const QString &label);
-    /// Applies withPaymentKind() to those entries \p ids that belong to \p tracker, as one undo step. Adds
-    /// the field for income if it is needed, and sets an unknown sign of spending to the usualSign().
-    Result<void> setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind);
     /// Returns the sign of most recent values in the first field of \p tracker, or 0. Ignores
     /// the entries \p excludedIds.
     Result<int> usualSign(const Tracker &tracker, const QList<RecordId> &excludedIds = {}) const;
@@ -140,6 +96,7 @@ public:
     Result<void> saveSettings(const AccountSettings &settings);
 
 private:
+    friend class BulkEditor;
     friend class ImportWriter; // Takes checked entries, and stores them under the ids of their rows.
     friend class RecurrenceEditor;
 
@@ -154,25 +111,9 @@ private:
     using RecordStore::undoDeletions;
     using RecordStore::update;
 
-    using EntryEdit = std::function<Result<void>(EntryFields &)>;
-    Result<void> editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                             const EntryEdit &edit, const QList<RecordChange> &lastChanges = {});
-    Result<void> checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                                     const EntryEdit &edit, const QList<RecordChange> &lastChanges = {});
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
     Result<void> checkName(const Tracker &tracker) const;
     Result<RecordId> insertEntry(const EntryFields &fields);
 };
-
-/// Returns the records that TrackerList needs: those of trackers, their settings and their rules.
-Result<QList<Record>> trackerRecords(const RecordReader &reader);
-/// Returns the newest entry of each tracker. The cost is proportional to the number of trackers.
-Result<QList<EntryFields>> latestEntries(const RecordReader &reader);
-/// Returns up to \p limit labels of the newest entries of the tracker \p trackerId, most frequent first.
-Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit);
-/// Returns the entries without a label that have the tracker and the payeeKey() of \p payment, which must
-/// have a payee. Reads all unlabeled entries of that tracker, so call it in a worker thread.
-Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const EntryFields &payment,
-                                              const Progress &progress = {});
 
 } // namespace daybook

@@ -1,9 +1,13 @@
 #include "models/store/importedcopies.h"
 
-#include "models/store/entrystore.h"
+#include "models/entry/importedid.h"
+#include "models/recurring/dueitems.h"
+#include "models/store/bulkeditor.h"
 #include "models/tracker/entrycontent.h"
 
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -66,6 +70,30 @@ Result<QSet<RecordId>> entryIdsOf(const TrackerInAccount &source)
     TRY_ASSIGN(const QList<RecordId> ids,
                source.reader->ids(EntryFilter{.trackerId = source.tracker.id}.toQuery()));
     return QSet<RecordId>(ids.begin(), ids.end());
+}
+
+/// Returns the ids of the entries of \p trackerId that have an imported row, by the id of that row.
+Result<QMap<RecordId, RecordId>> entriesByRow(const RecordReader &reader, const RecordId &trackerId)
+{
+    const Query own = EntryFilter{.trackerId = trackerId}.toQuery();
+    TRY_ASSIGN(const auto ids, reader.ids(own));
+    TRY_ASSIGN(const auto paired, reader.records(own.where(u"importedRow"_s, Query::NotEqual, {})));
+    QMap<RecordId, RecordId> entries;
+    for (const RecordId &id : ids) {
+        if (id.isDerived())
+            entries.insert(id, id);
+    }
+    for (const Record &record : paired)
+        entries.insert(EntryFields::from(record.fields).importedRow, record.id);
+    return entries;
+}
+
+/// Returns true if the record \p id has changed since its creation, on any device.
+Result<bool> isEdited(const EntryStore &store, const RecordId &id)
+{
+    TRY_ASSIGN(const Record stored, store.record(id));
+    TRY_ASSIGN(const auto earlier, store.revisions(id));
+    return !earlier.isEmpty() || (stored.server && stored.server->version > 1);
 }
 
 } // namespace
@@ -136,6 +164,47 @@ findImportedCopies(const EntryStore &first, const EntryStore &second, const Prog
     return all;
 }
 
+Result<QList<RecordId>> findDuplicates(const EntryStore &store, const TrackerMapping &mapping)
+{
+    TRY_ASSIGN(const TrackerList all, store.trackers());
+    TRY_ASSIGN(const auto sourceRows, entriesByRow(store, mapping.source.id));
+    TRY_ASSIGN(auto targetRows, entriesByRow(store, mapping.target.id));
+    const TrackerMapping complete = mapping.completed();
+    TRY_ASSIGN(QList<RecordId> duplicates, recurringDuplicates(store, complete));
+    QSet<RecordId> twinIds;
+    for (const auto sources = all.originsOf(mapping.source.id); const RecordId &from : sources) {
+        for (const auto targets = all.originsOf(mapping.target.id); const RecordId &to : targets) {
+            const IdScope fromScope(from);
+            const IdScope toScope(to);
+            for (const auto &[row, id] : sourceRows.asKeyValueRange()) {
+                const RecordId twinRow = toScope.apply(fromScope.apply(row));
+                const RecordId twin = targetRows.take(twinRow);
+                // A typed entry that is paired with its row is never the copy.
+                const RecordId sourceCopy = id == row ? id : RecordId();
+                const RecordId targetCopy = twin == twinRow ? twin : RecordId();
+                const RecordId copy = std::max(sourceCopy, targetCopy);
+                if (twin.isNull() || copy.isNull())
+                    continue;
+                twinIds << id << twin;
+                TRY(store.progress().check());
+                TRY_ASSIGN(bool losesEdit, isEdited(store, copy));
+                if (losesEdit) { // An earlier merge may only have moved the copy.
+                    TRY_ASSIGN(const auto pair, readEntries(store, {id, twin}));
+                    const auto moved = complete.apply(pair.first().fields);
+                    losesEdit = !moved || *moved != pair.last().fields;
+                }
+                if (!losesEdit)
+                    duplicates += copy;
+            }
+        }
+    }
+    const auto [first, second] =
+        std::ranges::minmax(mapping.source, mapping.target, std::less(), &Tracker::id);
+    TRY_ASSIGN(const auto copies,
+               findImportedCopies({&store, first}, {&store, second}, twinIds, store.progress()));
+    return duplicates + copies.first.ids + copies.second.ids;
+}
+
 Result<qint64> removeImportedCopies(EntryStore &store, const QList<TrackerCopies> &copies)
 {
     qint64 count = 0;
@@ -145,7 +214,8 @@ Result<qint64> removeImportedCopies(EntryStore &store, const QList<TrackerCopies
         TRY_ASSIGN(QSet<RecordId> remainingIds, entryIdsOf({&store, tracker}));
         for (const RecordId &id : ids)
             remainingIds -= id;
-        TRY(isTrackerNeeded || !remainingIds.isEmpty() ? store.remove(ids) : store.deleteTracker(tracker));
+        TRY(isTrackerNeeded || !remainingIds.isEmpty() ? store.remove(ids)
+                                                       : BulkEditor(store).deleteTracker(tracker));
         count += ids.size();
     }
     return count;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
+#include "models/tracker/trackermapping.h"
 
 #include <DaybookSync/Progress>
 #include <DaybookSync/RecordReader>
@@ -40,6 +40,11 @@ Result<std::pair<TrackerCopies, TrackerCopies>> findImportedCopies(const Tracker
 /// entries.
 Result<std::pair<QList<TrackerCopies>, QList<TrackerCopies>>>
 findImportedCopies(const EntryStore &first, const EntryStore &second, const Progress &progress);
+
+/// Returns one copy of each imported row and recurring entry that both trackers of \p mapping have,
+/// unless deleting it would lose an edit, and the result of findImportedCopies(). The choice does not
+/// depend on the direction, so opposite merges cannot delete both copies.
+Result<QList<RecordId>> findDuplicates(const EntryStore &store, const TrackerMapping &mapping);
 
 /// Deletes \p copies, and each tracker that has no other entries and is not needed.
 /// \returns the number of deleted entries.

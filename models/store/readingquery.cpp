@@ -2,6 +2,7 @@
 
 #include "models/recurring/dueitems.h"
 #include "models/statistics/calculatedreadings.h"
+#include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
 #include "models/subjects/car/fillupreadings.h"

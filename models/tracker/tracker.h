@@ -110,7 +110,7 @@ struct Tracker
     /// Returns the name of \p field, with a number as in `Fat (2)` if an earlier visible field has that name.
     QString uniqueNameOf(const TrackerField &field) const;
     /// Returns two visible fields with the same name, as two devices can add them; see
-    /// EntryStore::combineFields().
+    /// BulkEditor::combineFields().
     std::optional<std::pair<TrackerField, TrackerField>> namesakeFields() const;
     /// Makes each TrackerField::targetHistory the source of the current targets. Call it after changing one.
     void applyTargetHistories();

@@ -2,6 +2,7 @@
 
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
+#include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"

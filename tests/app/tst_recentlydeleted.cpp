@@ -1,5 +1,6 @@
 #include "models/recurring/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/store/bulkeditor.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
@@ -49,8 +50,8 @@ private Q_SLOTS:
         const Tracker target = testtrackers::simple("Mass");
         QVERIFY(store().saveTracker(target));
         const TrackerList trackers = store().trackers().value();
-        QVERIFY(store().mergeTracker(TrackerMapping::identity(trackers.forId(driver().trackerId(u"Weight"_s)),
-                                                              trackers.forId(target.id))));
+        QVERIFY(BulkEditor(store()).mergeTracker(TrackerMapping::identity(
+            trackers.forId(driver().trackerId(u"Weight"_s)), trackers.forId(target.id))));
         QCOMPARE(messageAfter("undoAction"),
                  UndoController::tr("The tracker “%1” is no longer merged into “%2”.")
                      .arg(u"Weight"_s, u"Mass"_s));
@@ -129,7 +130,7 @@ private Q_SLOTS:
         constexpr qsizetype count = BulkEditJob::maxSynchronousEntries + 1;
         for (qsizetype i = 0; i < count; ++i)
             QVERIFY(store().addEntry(testtrackers::checked(fields)));
-        QVERIFY(store().deleteTracker(store().trackers()->forId(fields.trackerId)));
+        QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(fields.trackerId)));
 
         driver().trigger("recentlyDeletedAction");
         WAIT_COMPARE(rowCount(), count + 1);

@@ -1,5 +1,6 @@
 #include "app/jobs/reportloader.h"
 #include "models/figures/omissiontext.h"
+#include "models/store/bulkeditor.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
@@ -116,7 +117,7 @@ private Q_SLOTS:
         const QString text = pagesOf({.trackerIds = {body.id}, .range = m_march}).join(u' ');
         VERIFY_CONTAINS(text, "72.2 kg", "leave out 1 impossible", "724.0 (suspect)");
         QVERIFY(!text.contains(u"289.5"));
-        QVERIFY(store().deleteTracker(body));
+        QVERIFY(BulkEditor(store()).deleteTracker(body));
     }
 
     void printsContentOfWindow()
@@ -142,7 +143,7 @@ private Q_SLOTS:
                         FieldComparison::tr("Both values are known for %Ln day(s). Other days are left out.",
                                             nullptr, 3));
         QVERIFY(!text.contains(u"tablets"));
-        QVERIFY(store().deleteTracker(store().trackers()->forId(request.trackerIds.first())));
+        QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(request.trackerIds.first())));
     }
 
     void namesAndListsOmittedValues()

@@ -1,5 +1,6 @@
 #include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
+#include "models/store/bulkeditor.h"
 #include "sync/account/servercomparison.h"
 #include "sync/databaseinternals.h"
 #include "sync/internal/widgets/inlinemessage.h"
@@ -157,7 +158,7 @@ private Q_SLOTS:
         for (int i = 0; i < count; ++i)
             ids.append(session().store().addEntry(testtrackers::checked(fieldsWith(0))).value());
         pause();
-        QVERIFY(session().store().setLabel(ids, u"edited"_s));
+        QVERIFY(BulkEditor(session().store()).setLabel(ids, u"edited"_s));
         const QSignalSpy hits(&database().internals(), &DatabaseInternals::faultHit);
         for (const QString &fault : faults)
             addFault(fault);

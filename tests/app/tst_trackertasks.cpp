@@ -1,5 +1,6 @@
 #include "app/desktop/application.h"
 #include "models/statistics/fieldcomparison.h"
+#include "models/store/bulkeditor.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
@@ -420,14 +421,14 @@ private Q_SLOTS:
         QCOMPARE(labels(), u"Food,,,Gift,"_s);
 
         // Another process labels one of the offered payments.
-        QVERIFY(EntryStore::open(store.handle()).value()->setLabel({ids[2]}, u"Party"_s));
+        QVERIFY(BulkEditor(*EntryStore::open(store.handle()).value()).setLabel({ids[2]}, u"Party"_s));
         labelAllButton()->click();
         QCOMPARE(labels(), u"Food,Food,Party,Gift,"_s);
         QVERIFY(store.undo());
         QCOMPARE(labels(), u"Food,,Party,Gift,"_s);
 
         // The selection has several payments to one payee.
-        QVERIFY(store.setLabel({ids[0], ids[2]}, {}));
+        QVERIFY(BulkEditor(store).setLabel({ids[0], ids[2]}, {}));
         m_home->driver().selectEntries({ids[0], ids[1]});
         m_home->driver().trigger("changeLabelAction");
         dialog = m_home->driver().dialog<QDialog>("bulkEditDialog");

@@ -1,4 +1,5 @@
 #include "app/profile/profilepaths.h"
+#include "models/store/bulkeditor.h"
 #include "models/store/entrystore.h"
 #include "tests/integration/scriptrunner.h"
 #include "tests/support/testing.h"
@@ -288,15 +289,16 @@ private:
         TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account.id)));
         const std::function<Result<void>(const Tracker &)> changes[] = {
             [&](const Tracker &tracker) { return store->archiveTracker(tracker); },
-            [&](const Tracker &tracker) { return store->deleteTracker(tracker); },
+            [&](const Tracker &tracker) { return BulkEditor(*store).deleteTracker(tracker); },
             [&](const Tracker &tracker) {
-                return store->mergeTracker(TrackerMapping::toNewTracker(tracker, "New"_L1 + tracker.name));
+                return BulkEditor(*store).mergeTracker(
+                    TrackerMapping::toNewTracker(tracker, "New"_L1 + tracker.name));
             },
             [&](Tracker tracker) {
                 TrackerField &field = tracker.fields.first();
                 const UnitCorrection correction{field.key, field.unit, u"pieces"_s};
                 field.unit = correction.to;
-                return store->correctUnits(tracker, {correction});
+                return BulkEditor(*store).correctUnits(tracker, {correction});
             }};
         for (const auto &change : changes) {
             TRY_ASSIGN(const TrackerList trackers, store->trackers());

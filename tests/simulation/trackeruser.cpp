@@ -4,6 +4,8 @@
 #include "models/import/importer.h"
 #include "models/recurring/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/store/bulkeditor.h"
+#include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/fieldsjson.h"
@@ -226,8 +228,8 @@ bool TrackerUser::correctUnit(Tracker tracker)
     const QList<Entry> entries = entriesOf(tracker);
     if (field.unit == oldUnit)
         return false;
-    unwrap(m_store->correctUnits(tracker,
-                                 {{field.key, oldUnit, field.unit, randomInt(2) == 0, randomInt(2) == 0}}));
+    unwrap(BulkEditor(*m_store).correctUnits(
+        tracker, {{field.key, oldUnit, field.unit, randomInt(2) == 0, randomInt(2) == 0}}));
     for (const Entry &entry : entries) {
         if (entry.fields.values.value(field.key).unit == oldUnit)
             m_oracle.allowUnit(entry.fields.note, field.name, field.unit);
@@ -261,7 +263,7 @@ bool TrackerUser::changeSetting(Tracker tracker)
 bool TrackerUser::combineFields(const Tracker &tracker)
 {
     const auto fields = tracker.namesakeFields();
-    return fields && m_store->combineFields(tracker, fields->second.key, fields->first.key);
+    return fields && BulkEditor(*m_store).combineFields(tracker, fields->second.key, fields->first.key);
 }
 
 /// Creates a weekly rule, or gives one another amount, day and interval.
@@ -331,7 +333,7 @@ bool TrackerUser::merge(const TrackerMapping &mapping)
     MergeAnswers answers;
     for (const MergeQuestion &question : TrackerMerge::of(mapping).openQuestions)
         answers[question.key] = static_cast<MergeAnswer>(randomInt(question.allowsBoth ? 3 : 2));
-    if (!m_store->mergeTracker(mapping, answers))
+    if (!BulkEditor(*m_store).mergeTracker(mapping, answers))
         return false;
     const QSet<QString> lost = kindsOfSettings(mapping.source) + kindsOfSettings(mapping.target) -
                                kindsOfSettings(reread(mapping.target));
@@ -395,7 +397,7 @@ bool TrackerUser::move(const Tracker &source, bool isMerge)
     for (const Entry &entry : std::as_const(entries))
         ids += entry.id;
     m_trace.log(u"moves %1 entries to %2"_s.arg(ids.size()).arg(target.color));
-    if (!(isMerge ? merge(mapping) : bool(m_store->moveEntries(ids, {mapping}))))
+    if (!(isMerge ? merge(mapping) : bool(BulkEditor(*m_store).moveEntries(ids, {mapping}))))
         return false;
     for (const Entry &entry : std::as_const(entries)) {
         m_oracle.allowTracker(entry.fields.note, target.color);
@@ -410,7 +412,7 @@ bool TrackerUser::deleteTracker(const Tracker &tracker)
 {
     for (const Entry &entry : entriesOf(tracker))
         m_oracle.allowDeletion(entry.fields.note);
-    unwrap(m_store->deleteTracker(tracker));
+    unwrap(BulkEditor(*m_store).deleteTracker(tracker));
     return true;
 }
 

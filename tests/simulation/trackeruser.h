@@ -1,6 +1,8 @@
 #pragma once
 
+#include "models/recurring/rule/dueitem.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackermapping.h"
 #include "tests/simulation/meaningoracle.h"
 #include "tests/simulation/trace.h"
 #include "tests/simulation/weightedchoice.h"

@@ -38,7 +38,7 @@ public:
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);
     void moveRequested(const QList<daybook::RecordId> &ids, const QList<daybook::TrackerMapping> &mappings);
-    /// Requests EntryStore::correctUnits().
+    /// Requests BulkEditor::correctUnits().
     void unitCorrectionRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &tracker,
                                  const QList<daybook::UnitCorrection> &corrections);
     void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);

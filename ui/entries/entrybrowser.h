@@ -98,7 +98,7 @@ Q_SIGNALS:
     /// Requests a wider scope, because the table is empty. The search is already cleared.
     void showAllRequested();
     void allPeriodsRequested(); ///< Requests to repeat the search without a period.
-    void keepRequested(const QList<daybook::RecordId> &ids); ///< Requests EntryStore::confirmEntries().
+    void keepRequested(const QList<daybook::RecordId> &ids); ///< Requests BulkEditor::confirmEntries().
     void correctRequested();                                 ///< Requests the editor for the selected entry.
     void detailsCloseRequested();
 

@@ -35,7 +35,7 @@ Q_SIGNALS:
     void currencyChoiceRequested();
     void combineRequested(const QString &fromKey, const QString &toKey);
     void saveRequested(const daybook::Tracker &tracker);
-    void keepRequested(const QList<daybook::RecordId> &ids); ///< requests EntryStore::confirmEntries()
+    void keepRequested(const QList<daybook::RecordId> &ids); ///< requests BulkEditor::confirmEntries()
     void unitCorrectionRequested(const QList<daybook::Entry> &entries);
     void entryAnswered(const daybook::RecordId &id, daybook::TrackerNotice::EntryAnswer answer);
 

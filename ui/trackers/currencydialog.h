@@ -18,7 +18,7 @@ public:
     static QString ambiguousSymbol(Tracker tracker);
 
 Q_SIGNALS:
-    /// Requests EntryStore::correctUnits(). \p corrections is empty if no field has the symbol.
+    /// Requests BulkEditor::correctUnits(). \p corrections is empty if no field has the symbol.
     void correctionRequested(const daybook::Tracker &edited,
                              const QList<daybook::UnitCorrection> &corrections);
 };

@@ -80,7 +80,7 @@ Q_SIGNALS:
     void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
     /// Requests setUnitCounts() or requestFailed(). See EntryStore::unitCounts().
     void unitCountsRequested(const daybook::RecordId &trackerId, const QStringList &fieldKeys);
-    /// Requests EntryStore::correctUnits().
+    /// Requests BulkEditor::correctUnits().
     void unitCorrectionRequested(const daybook::Tracker &edited,
                                  const QList<daybook::UnitCorrection> &corrections,
                                  const std::optional<QList<daybook::RecordId>> &ids, QDate targetStart);

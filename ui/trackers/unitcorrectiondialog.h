@@ -36,7 +36,7 @@ public:
     static bool canCorrect(const Tracker &tracker, const QList<Entry> &entries);
 
 Q_SIGNALS:
-    /// Requests EntryStore::correctUnits(). \p corrections is not empty.
+    /// Requests BulkEditor::correctUnits(). \p corrections is not empty.
     void correctionRequested(const QList<daybook::UnitCorrection> &corrections);
     void keepRequested(); ///< requests to save the tracker without a correction
 

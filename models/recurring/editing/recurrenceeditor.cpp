@@ -1,6 +1,7 @@
 #include "models/recurring/editing/recurrenceeditor.h"
 
 #include "models/recurring/dueitems.h"
+#include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 

@@ -5,7 +5,7 @@
 namespace daybook {
 
 /// Replaces one unit of one field by another, and keeps the numbers: 80 kg becomes 80 lb. Applying it twice
-/// has no further effect. See EntryStore::correctUnits().
+/// has no further effect. See BulkEditor::correctUnits().
 struct UnitCorrection
 {
     QString fieldKey;

@@ -1,4 +1,5 @@
 #include "app/jobs/statisticsloader.h"
+#include "models/store/bulkeditor.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 
@@ -87,7 +88,7 @@ private Q_SLOTS:
         m_loader->setRequest(StatisticsRequest{trackerId});
         WAIT_COMPARE(unlikely.size(), 1);
         QCOMPARE(unlikely.first().entry.id, last);
-        unwrap(m_fixture->store->confirmEntries({last}));
+        unwrap(BulkEditor(*m_fixture->store).confirmEntries({last}));
         m_loader->reload();
         WAIT_VERIFY(unlikely.isEmpty());
     }

@@ -1,6 +1,7 @@
 #include "app/profile/restore.h"
 #include "models/recurring/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/store/bulkeditor.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -62,7 +63,7 @@ private Q_SLOTS:
 
     void nothingIsDueForTimeOfDeletion()
     {
-        unwrap(store().deleteTracker(tracker()));
+        unwrap(BulkEditor(store()).deleteTracker(tracker()));
         m_fixture->clock.advance(std::chrono::days(14));
         QCOMPARE(restore(false).differences.size(), 2); // The tracker and its entry
         QVERIFY(tracker().isRemoved());

@@ -1,3 +1,4 @@
+#include "models/store/bulkeditor.h"
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/storage/maintenance/housekeeping.h"
 #include "tests/integration/robustness/inprocesssystem.h"
@@ -185,7 +186,8 @@ private Q_SLOTS:
         resetCosts();
 
         // Each entry needs an update. Its revision and its operation share statements with other entries.
-        QVERIFY((isDeletion ? store->remove(ids) : store->setLabel(ids, QStringLiteral("a"))).has_value());
+        QVERIFY((isDeletion ? store->remove(ids) : BulkEditor(*store).setLabel(ids, QStringLiteral("a")))
+                    .has_value());
         const Cost changeCost = CostMeter::take(CostMeter::Client, count);
         VERIFY_BETWEEN(changeCost.statements, 1, 1.25);
 

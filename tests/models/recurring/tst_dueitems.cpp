@@ -1,6 +1,8 @@
 #include "models/recurring/dueitems.h"
 
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/store/bulkeditor.h"
+#include "models/store/importedcopies.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -178,7 +180,8 @@ private Q_SLOTS:
         Fixture f;
         f.setRule(u"daily"_s, day(3, 8));
         const RecordId id = unwrap(f.addEntry(f.items().first().entry));
-        unwrap(isDeleted ? f.store->deleteTracker(f.tracker()) : f.store->archiveTracker(f.tracker()));
+        unwrap(isDeleted ? BulkEditor(*f.store).deleteTracker(f.tracker())
+                         : f.store->archiveTracker(f.tracker()));
         f.setToday(day(3, 24));
         QCOMPARE(f.due(), QString());
         unwrap(isDeleted ? f.store->restoreEntries({id}) : f.store->restoreTracker(f.tracker()));
@@ -196,10 +199,10 @@ private Q_SLOTS:
                 checked(unwrap(dueItems(*f.store, f.tracker(name), day(3, 1))).first().entry)));
         }
         const TrackerMapping mapping = TrackerMapping::propose(f.tracker("Other"), f.tracker());
-        QCOMPARE(unwrap(f.store->findDuplicates(mapping)).size(), 1);
-        QCOMPARE(unwrap(f.store->findDuplicates(mapping)),
-                 unwrap(f.store->findDuplicates(mapping.reversed())));
-        unwrap(f.store->mergeTracker(
+        QCOMPARE(unwrap(findDuplicates(*f.store, mapping)).size(), 1);
+        QCOMPARE(unwrap(findDuplicates(*f.store, mapping)),
+                 unwrap(findDuplicates(*f.store, mapping.reversed())));
+        unwrap(BulkEditor(*f.store).mergeTracker(
             mapping, {{TrackerMerge::of(mapping).openQuestions.at(0).key, MergeAnswer::Target}}));
         const QList<UnlikelyEntry> marked = findUnlikelyEntries(f.tracker(), allEntries(*f.store));
         QCOMPARE(marked.size(), 1);
@@ -225,7 +228,8 @@ private Q_SLOTS:
         f.setRule(u"2"_s, day(2, 1), "900", "Other");
         unwrap(f.addEntry(f.items().first().entry));
         const TrackerMapping mapping = TrackerMapping::propose(f.tracker("Other"), f.tracker());
-        unwrap(f.store->mergeTracker(mapping, {{TrackerMerge::of(mapping).openQuestions.at(0).key, answer}}));
+        unwrap(BulkEditor(*f.store).mergeTracker(
+            mapping, {{TrackerMerge::of(mapping).openQuestions.at(0).key, answer}}));
         QTEST(f.due(), "due");
         QVERIFY(!isListed(f.tracker("Other")));
         unwrap(f.store->undo());

@@ -1,3 +1,4 @@
+#include "models/store/bulkeditor.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
@@ -166,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(summary.sparkline, (QList<double>{72, 72.4}));
         QCOMPARE(summary.omittedCount, 1);
 
-        unwrap(f.store->confirmEntries({f.ids.last()}));
+        unwrap(BulkEditor(*f.store).confirmEntries({f.ids.last()}));
         QCOMPARE(f.statistics().overall.fields[0].maximum, Rational(724));
         QVERIFY(f.statistics().omissions.isEmpty());
     }

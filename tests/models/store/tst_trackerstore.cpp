@@ -1,4 +1,7 @@
 #include "models/entry/importedid.h"
+#include "models/store/bulkeditor.h"
+#include "models/store/entryqueries.h"
+#include "models/store/importedcopies.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"
@@ -141,13 +144,13 @@ private Q_SLOTS:
         TrackerMapping mapping = TrackerMapping::propose(cuff, pressure);
         QVERIFY(mapping.isAmbiguous);
         mapping.keys = {{u"upper"_s, u"systolic"_s}, {u"lower"_s, u"pulse"_s}};
-        QCOMPARE(f.store->mergeTracker(mapping).error().code, incompatibleTrackers);
+        QCOMPARE(BulkEditor(*f.store).mergeTracker(mapping).error().code, incompatibleTrackers);
         mapping.keys[u"lower"_s] = u"diastolic"_s;
 
-        unwrap(f.store->mergeTracker(mapping));
+        unwrap(BulkEditor(*f.store).mergeTracker(mapping));
         const QString merged = u"Pressure[120/80 mmHg; 130/85 mmHg, 64 bpm]"_s;
         QCOMPARE(f.summary(), merged);
-        unwrap(f.store->deleteTracker(pressure));
+        unwrap(BulkEditor(*f.store).deleteTracker(pressure));
         QCOMPARE(f.summary(), QString());
         QCOMPARE(f.store->undoState().undoCollection, trackerCollection().name);
 
@@ -162,7 +165,7 @@ private Q_SLOTS:
     {
         Fixture f;
         const Tracker pressure = f.create(definition(u"blood-pressure"_s, u"Pressure"_s));
-        unwrap(f.store->deleteTracker(pressure));
+        unwrap(BulkEditor(*f.store).deleteTracker(pressure));
         f.addValues(pressure.id.toString(), u"120/80"_s);
         QCOMPARE(f.summary(), u"Pressure[120/80 mmHg]"_s);
     }
@@ -175,9 +178,9 @@ private Q_SLOTS:
         while (ids.size() <= recordsPerTransaction)
             ids += f.addValues(u"Pressure"_s, u"120/80 64"_s);
         const EntryValues values = unwrap(f.store->entry(ids.last())).fields.values;
-        unwrap(
-            f.store->moveEntries(ids, {TrackerMapping::toNewTracker(f.tracker(u"Pressure"_s), u"Other"_s)}));
-        unwrap(f.store->setLabel(ids, u"left"_s));
+        unwrap(BulkEditor(*f.store).moveEntries(
+            ids, {TrackerMapping::toNewTracker(f.tracker(u"Pressure"_s), u"Other"_s)}));
+        unwrap(BulkEditor(*f.store).setLabel(ids, u"left"_s));
         QCOMPARE(unwrap(recentLabels(*f.store, f.tracker(u"Other"_s).id, 5)), QStringList{u"left"_s});
         QCOMPARE(unwrap(f.store->entry(ids.last())).fields.values, values);
         unwrap(f.store->undo());
@@ -231,7 +234,7 @@ private Q_SLOTS:
         const RecordId id = f.addValues(u"From"_s, values);
         const QString before = f.summary();
         const TrackerMapping mapping = f.mapping(u"From"_s, u"To"_s);
-        const bool isMoved = bool(f.store->moveEntries({id}, {mapping}));
+        const bool isMoved = bool(BulkEditor(*f.store).moveEntries({id}, {mapping}));
         Tracker target = f.tracker(u"To"_s);
         target.fields[0].decimals = sourceFields.endsWith(u"lb") ? std::optional(2) : std::nullopt;
         const QString shown =
@@ -252,7 +255,8 @@ private Q_SLOTS:
         f.addValues(u"Weight"_s, u"176.4"_s);
         weight = f.tracker(u"Weight"_s);
         const QString before = f.summary();
-        unwrap(f.store->correctUnits(weight, {{u"weight"_s, u"kg"_s, u"g"_s, false, false}}, QList{id}));
+        unwrap(BulkEditor(*f.store).correctUnits(weight, {{u"weight"_s, u"kg"_s, u"g"_s, false, false}},
+                                                 QList{id}));
         QCOMPARE(f.summary(), u"Weight[0.08 kg; 176.4 kg]"_s);
         unwrap(f.store->undo());
 
@@ -260,7 +264,7 @@ private Q_SLOTS:
                                              std::pair(u"cm"_s, u"Weight[80.0 cm; 176.4 cm; 1.0 kg]"_s)}) {
             Tracker edited = weight;
             edited.fields[0].unit = unit;
-            unwrap(f.store->correctUnits(edited, {{u"weight"_s, u"kg"_s, unit}}));
+            unwrap(BulkEditor(*f.store).correctUnits(edited, {{u"weight"_s, u"kg"_s, unit}}));
             const TrackerField field = f.tracker(u"Weight"_s).fields.first();
             QCOMPARE(formatQuantity(field, *field.maximum, QLocale::c()), "75.0 "_L1 + unit);
             f.add(entryOf(weight, QDate(2030, 1, 1), {"1"})); // From another device.
@@ -282,7 +286,7 @@ private Q_SLOTS:
             Tracker edited = f.tracker(u"Weight"_s);
             edited.group = group;
             edited.fields[0].unit = u"lb"_s;
-            return f.store->correctUnits(edited, {{u"weight"_s, u"kg"_s, u"lb"_s}}).has_value();
+            return BulkEditor(*f.store).correctUnits(edited, {{u"weight"_s, u"kg"_s, u"lb"_s}}).has_value();
         };
         QVERIFY(!correct(QString(1000, u'x'))); // An invalid tracker changes no entry.
         QCOMPARE(f.summary().count(u"80.0 kg"), count);
@@ -311,20 +315,20 @@ private Q_SLOTS:
 
         TrackerMapping mapping = f.mapping(u"Old"_s, u"New"_s);
         QVERIFY(mapping.hidesValuesOf(mapping.source.fields.last()));
-        unwrap(f.store->mergeTracker(mapping));
+        unwrap(BulkEditor(*f.store).mergeTracker(mapping));
         QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
         QCOMPARE(waist(), quantity("90", "cm"));
         unwrap(f.store->undo());
         QCOMPARE(f.summary(), before);
 
-        unwrap(f.store->moveEntries({id}, {f.mapping(u"Old"_s, u"New"_s)}));
+        unwrap(BulkEditor(*f.store).moveEntries({id}, {f.mapping(u"Old"_s, u"New"_s)}));
         QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
         QCOMPARE(waist(), quantity("90", "cm"));
         unwrap(f.store->undo());
 
         mapping = f.mapping(u"Old"_s, u"New"_s);
         mapping.target.fields.last().isHidden = false; // The user restores the field.
-        unwrap(f.store->mergeTracker(mapping));
+        unwrap(BulkEditor(*f.store).mergeTracker(mapping));
         QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 2);
         unwrap(f.store->undo());
         QCOMPARE(f.tracker(u"New"_s).visibleFields().size(), 1);
@@ -382,8 +386,8 @@ private Q_SLOTS:
         Fixture f;
         f.create(pricedMeter(u"A"_s, 30));
         f.create(definition(u"electricity"_s, u"B"_s));
-        unwrap(
-            f.store->mergeTracker(isIntoConfigured ? f.mapping(u"B"_s, u"A"_s) : f.mapping(u"A"_s, u"B"_s)));
+        unwrap(BulkEditor(*f.store).mergeTracker(isIntoConfigured ? f.mapping(u"B"_s, u"A"_s)
+                                                                  : f.mapping(u"A"_s, u"B"_s)));
         const QList<Tracker> listed = unwrap(f.store->trackers()).listed();
         QCOMPARE(listed.size(), 1);
         QCOMPARE(settingsText(listed.first()), u"0.3, 250 kWh, 19:00"_s);
@@ -402,9 +406,9 @@ private Q_SLOTS:
             TrackerMerge::of(mapping, {}, QLocale(QLocale::English)).openQuestions;
         QCOMPARE(questions.size(), 1);
         QCOMPARE(questions.first().sourceText, u"€0.35/kWh"_s);
-        QVERIFY(!f.store->mergeTracker(mapping));
+        QVERIFY(!BulkEditor(*f.store).mergeTracker(mapping));
         QCOMPARE(f.summary(), u"A[] B[]"_s);
-        unwrap(f.store->mergeTracker(mapping, {{questions.first().key, MergeAnswer::Source}}));
+        unwrap(BulkEditor(*f.store).mergeTracker(mapping, {{questions.first().key, MergeAnswer::Source}}));
         QCOMPARE(settingsText(f.tracker(u"A"_s)), u"0.35, 250 kWh, 19:00"_s);
     }
 
@@ -413,12 +417,12 @@ private Q_SLOTS:
         Fixture f;
         f.create(pricedMeter(u"A"_s, 30));
         Tracker offline = f.create(pricedMeter(u"B"_s, 30));
-        unwrap(f.store->mergeTracker(f.mapping(u"B"_s, u"A"_s)));
+        unwrap(BulkEditor(*f.store).mergeTracker(f.mapping(u"B"_s, u"A"_s)));
         offline.fields[0].tariffs.append({.from = {2026, 7, 1}, .price = Rational(2, 5), .unit = u"kWh"_s});
         unwrap(f.store->saveTracker(offline));
         QCOMPARE(f.summary(), u"A[] B[]"_s);
-        unwrap(
-            f.store->mergeTracker(f.mapping(u"B"_s, u"A"_s), {{u"prices:reading"_s, MergeAnswer::Source}}));
+        unwrap(BulkEditor(*f.store).mergeTracker(f.mapping(u"B"_s, u"A"_s),
+                                                 {{u"prices:reading"_s, MergeAnswer::Source}}));
         QCOMPARE(f.summary(), u"A[]"_s);
         QCOMPARE(settingsText(f.tracker(u"A"_s)), u"0.3, 0.4, 250 kWh, 19:00"_s);
     }
@@ -435,8 +439,8 @@ private Q_SLOTS:
         const RecordId copy = IdScope(second.id).apply(row);
         unwrap(
             f.records().insert(entryCollection().name, {{copy, entryOf(second, QDate(2026, 1, 3), {"5"})}}));
-        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s))), QList{copy});
-        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), QList{copy});
+        QCOMPARE(unwrap(findDuplicates(*f.store, f.mapping(u"A"_s, u"B"_s))), QList{copy});
+        QCOMPARE(unwrap(findDuplicates(*f.store, f.mapping(u"B"_s, u"A"_s))), QList{copy});
     }
 
     void importedEntryWithSameContentIsDuplicate()
@@ -456,8 +460,8 @@ private Q_SLOTS:
         import("other value", 2, "6");
         import("other day", 4, "5");
         f.add(entryOf(second, QDate(2026, 1, 3), {"5"})); // Two typed entries are two events.
-        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s))), QList{copy});
-        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), QList{copy});
+        QCOMPARE(unwrap(findDuplicates(*f.store, f.mapping(u"A"_s, u"B"_s))), QList{copy});
+        QCOMPARE(unwrap(findDuplicates(*f.store, f.mapping(u"B"_s, u"A"_s))), QList{copy});
     }
 
     void rowsOfUnrelatedFilesAreNoDuplicates_data()
@@ -482,9 +486,9 @@ private Q_SLOTS:
                                           {{id, entryOf(tracker, QDate(2026, 1, day), {value})}}));
             }
         }
-        const QList<RecordId> duplicates = unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s)));
+        const QList<RecordId> duplicates = unwrap(findDuplicates(*f.store, f.mapping(u"A"_s, u"B"_s)));
         QCOMPARE(duplicates.size(), duplicateCount);
-        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), duplicates);
+        QCOMPARE(unwrap(findDuplicates(*f.store, f.mapping(u"B"_s, u"A"_s))), duplicates);
     }
 
     void combinesFieldsThatTwoDevicesHaveAdded()
@@ -498,10 +502,10 @@ private Q_SLOTS:
         const RecordId second = f.addValues(u"Weight"_s, u"80//21"_s);
         const RecordId both = f.addValues(u"Weight"_s, u"80/22/23"_s);
         const auto [kept, removed] = f.tracker(u"Weight"_s).namesakeFields().value();
-        QVERIFY(!f.store->combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
+        QVERIFY(!BulkEditor(*f.store).combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
         QVERIFY(unwrap(f.store->entry(second)).fields.value(removed.key));
         unwrap(f.store->remove({both}));
-        unwrap(f.store->combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
+        unwrap(BulkEditor(*f.store).combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
         QCOMPARE(f.tracker(u"Weight"_s).visibleFields().size(), 2);
         QCOMPARE(f.summary(), u"Weight[80.0 kg, 20 %; 80.0 kg, 21 %]"_s);
     }

@@ -1,0 +1,243 @@
+#include "models/store/bulkeditor.h"
+
+#include "models/recurring/dueitems.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+// Each edit tests the tracker of its entry, because another device can move the entry at any time.
+
+namespace {
+
+/// Rows are usually stored in this order, and SQLite is fastest at appending to an index.
+const EntryOrder oldestFirst{.direction = Qt::AscendingOrder};
+
+/// Returns \p tracker as an active tracker. If it was merged, it gets back the settings that it has ignored.
+Result<Tracker> reactivated(const RecordReader &reader, Tracker tracker, QDate today)
+{
+    const bool wasMerged = tracker.isMerged();
+    tracker.setState(TrackerState::Active, today);
+    if (!wasMerged)
+        return tracker;
+    TRY_ASSIGN(
+        const auto settings,
+        reader.records(
+            Query(trackerSettingCollection().name).where(u"tracker"_s, Query::Equal, tracker.id.toString())));
+    for (const Record &setting : settings)
+        addStoredSetting(tracker, setting);
+    return tracker;
+}
+
+/// Returns the changes that record in the source of \p mapping that its target has taken over.
+QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
+{
+    Tracker source = mapping.source;
+    source.recurrences.clear();
+    source.stored.rules.clear();
+    // A later entry without a tracker has nothing to do with the target.
+    if (source.id == defaultTracker().id) {
+        source.setState(TrackerState::Deleted, {});
+        return source.stored.record ? trackerChanges(source) : QList<RecordChange>();
+    }
+    source.setState(TrackerState::Merged, {});
+    source.mergedInto = mapping.target.id;
+    source.mergedFields = mapping.keys;
+    source.mergedProperties = movableProperties(source);
+    return trackerChanges(source) + copiedSettingChanges(source);
+}
+
+} // namespace
+
+Result<void> BulkEditor::correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
+                                      const std::optional<QList<RecordId>> &ids, QDate targetStart)
+{
+    for (const UnitCorrection &correction : corrections)
+        TRY(correction.applyTo(edited));
+    TRY(m_store.checkName(edited));
+    TRY_ASSIGN(auto lastChanges, m_store.changesToSave(edited));
+    TRY_ASSIGN(const QDate day, m_store.today());
+    if (!lastChanges.isEmpty())
+        lastChanges = trackerChanges(withStartTimes(edited, day, m_store.handle().clock->now()), targetStart);
+    QList<RecordId> listed;
+    if (ids) {
+        listed = *ids;
+    } else {
+        TRY_ASSIGN(listed, m_store.entryIds({.trackerId = edited.id}, oldestFirst));
+    }
+    const auto correct = [&](EntryFields &entry) -> Result<void> {
+        if (entry.trackerId != edited.id)
+            return {};
+        for (const UnitCorrection &correction : corrections)
+            TRY(correction.applyTo(entry, *edited.field(correction.fieldKey)));
+        return {};
+    };
+    // A field keeps its unit until its last entry is corrected, so that the same steps finish an interrupted
+    // correction.
+    return checkAndEditEntries({}, listed, correct, lastChanges);
+}
+
+Result<void> BulkEditor::combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey)
+{
+    TRY_ASSIGN(const Tracker combined, withCombinedFields(tracker, fromKey, toKey));
+    TRY_ASSIGN(const auto ids, m_store.entryIds({.trackerId = tracker.id}, oldestFirst));
+    const auto combine = [&](EntryFields &entry) {
+        return entry.trackerId == tracker.id ? combineValues(entry, fromKey, toKey) : Result<void>();
+    };
+    return checkAndEditEntries({}, ids, combine, trackerChanges(combined));
+}
+
+Result<void> BulkEditor::mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers,
+                                      const QList<RecordId> &duplicates)
+{
+    TRY(mapping.check());
+    TrackerMapping complete = mapping.completed(*m_store.handle().random);
+    if (const auto open = TrackerMerge::of(complete, answers).openQuestions; !open.isEmpty())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"the trackers differ in \"%1\"; choose the setting to keep"_s.arg(open.first().subject)};
+    TRY_ASSIGN(const QDate day, m_store.today());
+    // Another device may have merged the trackers in the opposite direction.
+    if (complete.target.isRemoved() || complete.source.isActive()) {
+        TRY_ASSIGN(complete.target, reactivated(m_store, complete.target, day));
+    }
+    if (!complete.source.isMerged()) // Its rules skip the time in which it was not active.
+        complete.source.setState(TrackerState::Active, day);
+    TrackerMerge merge = TrackerMerge::of(complete, answers);
+    for (const auto &[kept, dropped] : merge.droppedRules.asKeyValueRange()) {
+        TRY_ASSIGN(const auto settled, settledPeriods(m_store, dropped));
+        for (const QString &period : settled)
+            std::ranges::find(merge.target.recurrences, kept, &Recurrence::id)
+                ->skip(daysOf({dropped, period}));
+    }
+    TRY_ASSIGN(auto changes, m_store.changesToSave(merge.target));
+    changes += mergedSourceChanges(complete);
+    TRY_ASSIGN(const auto ids, m_store.entryIds({.trackerId = mapping.source.id}, oldestFirst));
+    for (const RecordId &id : duplicates)
+        changes.append({id, Fields(), std::nullopt, entryCollection().name});
+    return editEntries(changes, ids, [&complete](EntryFields &entry) -> Result<void> {
+        if (const auto moved = complete.apply(entry); moved && entry.trackerId == complete.source.id)
+            entry = *moved;
+        return {};
+    });
+}
+
+Result<void> BulkEditor::deleteTracker(const Tracker &tracker)
+{
+    TRY_ASSIGN(const auto ids, m_store.entryIds({.trackerId = tracker.id}, oldestFirst));
+    TRY_ASSIGN(const QDate day, m_store.today());
+    Tracker deleted = tracker;
+    deleted.setState(TrackerState::Deleted, day);
+    // A tracker without a record disappears with its entries.
+    const auto changes = tracker.stored.record ? trackerChanges(deleted) : QList<RecordChange>();
+    return m_store.applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
+        const bool isOwn = EntryFields::from(record.fields).trackerId == tracker.id;
+        return isOwn ? std::nullopt : std::optional(record.fields);
+    });
+}
+
+Result<void> BulkEditor::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
+{
+    if (mappings.isEmpty())
+        return {};
+    Tracker target = mappings.first().target;
+    QHash<RecordId, TrackerMapping> bySource;
+    QList<RecordChange> changes;
+    for (const TrackerMapping &answeredMapping : mappings) {
+        TrackerMapping mapping = answeredMapping;
+        TRY(mapping.check());
+        for (TrackerField &field : target.fields) { // Each mapping can have an answer about the target.
+            if (const TrackerField *answered = mapping.target.field(field.key);
+                answered && field.spendingSign == 0)
+                field.spendingSign = answered->spendingSign;
+        }
+        mapping.target = target;
+        target = bySource.insert(mapping.source.id, mapping.completed(*m_store.handle().random))->target;
+        TRY_ASSIGN(const auto answers, m_store.changesToSave(mapping.source));
+        changes += answers;
+    }
+    TRY_ASSIGN(const auto targetChanges, m_store.changesToSave(target));
+    return checkAndEditEntries(targetChanges + changes, ids, [&bySource](EntryFields &entry) -> Result<void> {
+        if (const auto mapping = bySource.constFind(entry.trackerId); mapping != bySource.cend()) {
+            TRY_ASSIGN(entry, mapping->apply(entry));
+        }
+        return {};
+    });
+}
+
+Result<void> BulkEditor::confirmEntries(const QList<RecordId> &ids)
+{
+    return editEntries({}, ids, [](EntryFields &fields) {
+        fields.isConfirmed = true;
+        return Result<void>();
+    });
+}
+
+Result<void> BulkEditor::setLabel(const QList<RecordId> &ids, const QString &label)
+{
+    return editEntries({}, ids, [&label](EntryFields &fields) {
+        fields.label = label;
+        return Result<void>();
+    });
+}
+
+Result<void> BulkEditor::setMissingLabel(const QList<RecordId> &ids, const QString &label)
+{
+    return editEntries({}, ids, [&label](EntryFields &fields) {
+        if (fields.label.isEmpty())
+            fields.label = label;
+        return Result<void>();
+    });
+}
+
+Result<void> BulkEditor::setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind)
+{
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending)
+        return Error{ErrorKind::InvalidArgument, u"the tracker has no field for money"_s};
+    if (spending->spendingSign == 0 && spending == tracker.fields.constData()) {
+        TRY_ASSIGN(tracker.fields.first().spendingSign, m_store.usualSign(tracker, ids));
+    }
+    if (kind == PaymentKind::Income)
+        tracker = withIncomeField(tracker);
+    TRY_ASSIGN(const auto changes, m_store.changesToSave(tracker));
+    return editEntries(changes, ids, [&](EntryFields &entry) {
+        if (entry.trackerId == tracker.id)
+            entry = withPaymentKind(tracker, entry, kind);
+        return Result<void>();
+    });
+}
+
+/// Makes \p changes, and then applies \p edit to the entries \p ids, as one undo step.
+Result<void> BulkEditor::editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                                     const EntryEdit &edit, const QList<RecordChange> &lastChanges)
+{
+    const auto transform = [&edit](const Record &record) -> Result<std::optional<Fields>> {
+        const EntryFields original = EntryFields::from(record.fields);
+        EntryFields edited = original;
+        if (record.collection.name == entryCollection().name)
+            TRY(edit(edited));
+        if (edited == original)
+            return std::optional(record.fields);
+        return std::optional(Fields(edited));
+    };
+    return m_store.applyInBatches(MutationKind::Edit, changes, ids, transform, lastChanges);
+}
+
+/// Works like editEntries(), but changes nothing if \p edit rejects the current state of an entry.
+Result<void> BulkEditor::checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                                             const EntryEdit &edit, const QList<RecordChange> &lastChanges)
+{
+    constexpr qsizetype pageSize = 500;
+    for (qsizetype offset = 0; offset < ids.size(); offset += pageSize) {
+        TRY(m_store.progress().check());
+        TRY_ASSIGN(auto page, readEntries(m_store, ids.mid(offset, pageSize)));
+        for (Entry &entry : page)
+            TRY(edit(entry.fields));
+    }
+    return editEntries(changes, ids, edit, lastChanges);
+}
+
+} // namespace daybook

@@ -1,0 +1,69 @@
+#include "models/store/entryqueries.h"
+
+#include "models/query/entryfilter.h"
+#include "models/subjects/money/payment.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+Result<QList<Record>> trackerRecords(const RecordReader &reader)
+{
+    TRY_ASSIGN(const auto trackers, reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto settings, reader.records(trackerSettingCollection().name));
+    TRY_ASSIGN(const auto rules, reader.records(recurrenceCollection().name));
+    return trackers + settings + rules;
+}
+
+Result<QList<EntryFields>> latestEntries(const RecordReader &reader)
+{
+    TRY_ASSIGN(const auto records,
+               reader.lastOfEachGroup(entryCollection().name, u"tracker"_s, sortKeyField));
+    QList<EntryFields> entries;
+    for (const Record &record : records)
+        entries += EntryFields::from(record.fields);
+    return entries;
+}
+
+Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit)
+{
+    constexpr int maxRecentEntries = 2000; // Keeps this function fast enough for the GUI thread.
+    const Query recent = EntryFilter{.trackerId = trackerId}.toQuery().limit(maxRecentEntries);
+    TRY_ASSIGN(auto rows, reader.cursor(recent, {u"label"_s}));
+    QMap<QString, int> counts;
+    for (;;) {
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            break;
+        if (const auto *label = std::get_if<QString>(&rows.value(0)))
+            ++counts[*label];
+    }
+    QStringList used = counts.keys();
+    std::stable_sort(used.begin(), used.end(), [&counts](const QString &a, const QString &b) {
+        return counts.value(a) > counts.value(b);
+    });
+    return used.mid(0, limit);
+}
+
+Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const EntryFields &payment,
+                                              const Progress &progress)
+{
+    const Query unlabeled =
+        EntryFilter{.trackerId = payment.trackerId}.toQuery().where(u"label"_s, Query::Equal, QString());
+    TRY_ASSIGN(auto rows, reader.cursor(unlabeled));
+    const QString key = payeeKey(payment);
+    QList<RecordId> ids;
+    for (;;) {
+        TRY(progress.check());
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            return ids;
+        TRY_ASSIGN(const Record record, rows.record());
+        if (payeeKey(EntryFields::from(record.fields)) == key)
+            ids += record.id;
+    }
+}
+
+} // namespace daybook
