@@ -74,7 +74,6 @@ add_library(daybook_application STATIC
   desktop/seconddevice.cpp desktop/seconddevice.h
   desktop/workspace.cpp desktop/workspace.h
   jobs/accounttransferjob.cpp jobs/accounttransferjob.h
-  jobs/bulkeditjob.cpp jobs/bulkeditjob.h
   jobs/reportloader.cpp jobs/reportloader.h
   jobs/statisticsloader.cpp jobs/statisticsloader.h
   jobs/whenfinished.h)

@@ -10,50 +10,67 @@ EditRunner::EditRunner(AccountSession &session, MainWindow &window)
       m_store(session.store()),
       m_window(window)
 {
-    connect(&m_job, &BulkEditJob::recordsChanged, this,
+    connect(&m_reload, &RefreshScheduler::due, this,
             [this] { m_session.database().internals().reloadRecords(); });
-    connect(&m_job, &BulkEditJob::finished, this,
-            [this](const Result<void> &result, const UndoHistory &history) {
-                m_session.updateViewState();
-                m_store.restoreUndoHistory(history);
-                m_session.database().internals().reloadRecords();
-                if (!m_job.isBusy())
-                    m_progress.reset();
-                m_handlers.takeFirst()(result);
-                if (!result && result.error().kind == ErrorKind::Canceled)
-                    showStopped();
-            });
-    connect(&m_job, &BulkEditJob::progressChanged, this, [this](double fraction) {
-        if (m_progress)
-            m_progress->setFraction(fraction);
-    });
     connect(&m_store, &EntryStore::undoStateChanged, this, [this] {
         m_nextSteps = {makeLargeList(m_store.changesToRevert(UndoHistory::Direction::Undo)),
                        makeLargeList(m_store.changesToRevert(UndoHistory::Direction::Redo))};
     });
 }
 
-void EditRunner::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished)
+void EditRunner::applyEdit(qsizetype entryCount, const Edit &edit, ResultHandler onFinished)
 {
     if (!onFinished)
         onFinished = [this](const Result<void> &result) { reportIfFailed(result); };
-    if (entryCount <= BulkEditJob::maxSynchronousEntries) {
+    if (entryCount <= maxSynchronousEntries) {
         onFinished(edit(m_store));
         return;
     }
-    if (!m_job.isBusy())
+    if (!isBusy())
         m_undoStateBeforeJob = m_store.undoState();
     m_progress.reset(new ProgressDialog(m_window.windowTitle(), tr("Changing entries…"), &m_window));
-    connect(m_progress.get(), &QProgressDialog::canceled, &m_job, &BulkEditJob::cancel);
-    m_handlers += onFinished;
-    m_job.start(m_store, edit);
+    connect(m_progress.get(), &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
+    start(edit, onFinished);
     m_session.updateViewState();
 }
 
-void EditRunner::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)
+/// Runs \p edit on a worker thread, with a second store that takes over the undo history.
+void EditRunner::start(const Edit &edit, const ResultHandler &onFinished)
+{
+    // Shared with the handler instead of returned, because the history must also survive an error.
+    const auto history = std::make_shared<UndoHistory>(m_store.takeUndoHistory());
+    m_jobs.run(
+        [database = m_store.handle(), edit, history](const Progress &progress) -> Result<void> {
+            TRY_ASSIGN(const auto workerStore, EntryStore::open(database));
+            workerStore->restoreUndoHistory(*history);
+            workerStore->setProgress(progress);
+            const Result<void> result = edit(*workerStore);
+            *history = workerStore->takeUndoHistory();
+            return result;
+        },
+        [this, history, onFinished](const Result<void> &result, bool) {
+            m_reload.cancel();
+            m_history.append(*history);
+            m_session.updateViewState();
+            m_store.restoreUndoHistory(isBusy() ? UndoHistory() : std::exchange(m_history, {}));
+            m_session.database().internals().reloadRecords();
+            if (!isBusy())
+                m_progress.reset();
+            onFinished(result);
+            if (!result && result.error().kind == ErrorKind::Canceled)
+                showStopped();
+        },
+        [this](const Progress::Value &progress) {
+            m_reload.schedule();
+            if (m_progress)
+                m_progress->setFraction(progress.fraction);
+        });
+}
+
+void EditRunner::applyUndoable(qsizetype entryCount, const Edit &edit, const QString &text)
 {
     QList<RecordChange> lastStep;
-    if (entryCount <= BulkEditJob::maxSynchronousEntries)
+    if (entryCount <= maxSynchronousEntries)
         lastStep = m_store.changesToRevert(UndoHistory::Direction::Undo);
     const auto earlier = makeLargeList(std::move(lastStep));
     applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {

@@ -49,7 +49,7 @@ void RecentlyDeletedController::restoreEntries(const QList<RecordId> &ids)
         ids.size(), [ids](EntryStore &target) { return target.restoreEntries(ids); },
         [this, ids](const Result<void> &result) {
             if (result)
-                showPeriodOf(ids.mid(0, BulkEditJob::maxSynchronousEntries));
+                showPeriodOf(ids.mid(0, EditRunner::maxSynchronousEntries));
             if (!m_dialog) {
                 m_context.edits.reportIfFailed(result);
                 return;

@@ -164,11 +164,11 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
 
 /// Runs \p edit, which changes all entries of \p trackerId, in the background if there are many.  The request
 /// stays open if \p asksUser, which is called after a success, returns true.
-void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEditJob::Edit &edit,
+void TrackerController::applyToEntries(const RecordId &trackerId, const EditRunner::Edit &edit,
                                        const std::function<bool()> &asksUser)
 {
     const auto ids =
-        m_context.store.entryIds({.trackerId = trackerId}, {}, BulkEditJob::maxSynchronousEntries + 1);
+        m_context.store.entryIds({.trackerId = trackerId}, {}, EditRunner::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
     m_context.edits.applyEdit(ids->size(), edit, [this, asksUser](const Result<void> &result) {

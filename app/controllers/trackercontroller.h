@@ -26,7 +26,7 @@ public:
 
 private:
     void connectCommands();
-    void applyToEntries(const RecordId &trackerId, const BulkEditJob::Edit &edit,
+    void applyToEntries(const RecordId &trackerId, const EditRunner::Edit &edit,
                         const std::function<bool()> &asksUser = {});
     void countUnits(const RecordId &trackerId, const QStringList &fieldKeys);
     void merge(const TrackerMapping &mapping, const MergeAnswers &answers);

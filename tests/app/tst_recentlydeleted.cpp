@@ -127,7 +127,7 @@ private Q_SLOTS:
         const Tracker tracker = testtrackers::simple("Steps");
         QVERIFY(store().saveTracker(tracker));
         fields.trackerId = tracker.id;
-        constexpr qsizetype count = BulkEditJob::maxSynchronousEntries + 1;
+        constexpr qsizetype count = EditRunner::maxSynchronousEntries + 1;
         for (qsizetype i = 0; i < count; ++i)
             QVERIFY(store().addEntry(testtrackers::checked(fields)));
         QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(fields.trackerId)));

@@ -1219,7 +1219,7 @@ private Q_SLOTS:
 
     void largeTrackerIsDeletedInBackground()
     {
-        m_home->storeEntries("Steps", BulkEditJob::maxSynchronousEntries + 1);
+        m_home->storeEntries("Steps", EditRunner::maxSynchronousEntries + 1);
         WAIT_COMPARE(m_home->trackers(), u"Steps 201"_s);
         m_home->openTracker(u"Steps"_s);
 

@@ -24,7 +24,7 @@ namespace daybook::tst_bulkedits {
 
 /// Tests imports and bulk edits that run in the background, using the local-only account.
 ///
-/// A change must exceed BulkEditJob::maxSynchronousEntries to run in the background.
+/// A change must exceed EditRunner::maxSynchronousEntries to run in the background.
 class TestBulkEdits : public QObject
 {
     Q_OBJECT
