@@ -1,19 +1,18 @@
 #include "app/controllers/draftcontroller.h"
 
 #include "ui/editor/entryform.h"
-#include "ui/mainwindow/resultmessage.h"
+#include "ui/pages/entrypage.h"
 
 #include <chrono>
 #include <utility>
 
 namespace daybook {
 
-DraftController::DraftController(JournalDrafts drafts, EntryForm &form, ResultMessage &message,
-                                 QObject *parent)
-    : QObject(parent),
-      m_drafts(std::move(drafts)),
-      m_message(message)
+DraftController::DraftController(const ControllerContext &context)
+    : m_drafts(context.paths, context.session.account().id),
+      m_message(context.message)
 {
+    EntryForm &form = context.pages.entryPage().form();
     m_saveTimer.setSingleShot(true);
     m_saveTimer.setInterval(std::chrono::seconds(1));
     connect(&m_saveTimer, &QTimer::timeout, this, &DraftController::save);

@@ -1,15 +1,12 @@
 #pragma once
 
+#include "app/controllers/controllercontext.h"
 #include "app/profile/journaldrafts.h"
 
 #include <QHash>
-#include <QObject>
 #include <QTimer>
 
 namespace daybook {
-
-class EntryForm;
-class ResultMessage;
 
 /// Stores the text of a journal in the entry form within a second of each change, and shows it again when the
 /// journal opens. Lives on the GUI thread.
@@ -18,8 +15,7 @@ class DraftController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p form and \p message must outlive the controller.
-    DraftController(JournalDrafts drafts, EntryForm &form, ResultMessage &message, QObject *parent = nullptr);
+    explicit DraftController(const ControllerContext &context);
     ~DraftController() override; ///< Stores the last change.
 
     /// Returns true if the last attempt to store a draft has failed.

@@ -100,8 +100,10 @@ void EntryController::connectForms()
     connect(rowEditor, &RowEditor::saveRequested, this, &EntryController::saveRowEdit);
     connect(rowEditor, &RowEditor::dialogRequested, this, &EntryController::moveRowEditToDialog);
     const FailureSummary *failures = &m_browser.failureSummary();
-    connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
-    connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
+    connect(failures, &FailureSummary::retryCauseRequested, this,
+            [this](const QString &code) { applyToRejected(&RecordStore::retryRejectedChanges, code); });
+    connect(failures, &FailureSummary::discardCauseRequested, this,
+            [this](const QString &code) { applyToRejected(&RecordStore::discardRejectedChanges, code); });
 }
 
 void EntryController::connectEntryActions()
@@ -345,22 +347,14 @@ void EntryController::confirmDiscard(const RecordId &id)
         m_context.message.showError(record.error());
 }
 
-void EntryController::retryRejectedChanges(const QString &errorCode)
+void EntryController::applyToRejected(Result<qint64> (RecordStore::*command)(const QString &),
+                                      const QString &errorCode)
 {
-    m_context.edits.applyEdit(m_context.session.recentViewState().entryCounts.needAttention,
-                              [errorCode](EntryStore &target) -> Result<void> {
-                                  TRY(target.retryRejectedChanges(errorCode));
-                                  return {};
-                              });
-}
-
-void EntryController::discardRejectedChanges(const QString &errorCode)
-{
-    m_context.edits.applyEdit(m_context.session.recentViewState().entryCounts.needAttention,
-                              [errorCode](EntryStore &target) -> Result<void> {
-                                  TRY(target.discardRejectedChanges(errorCode));
-                                  return {};
-                              });
+    const auto count = m_context.session.recentViewState().entryCounts.needAttention;
+    m_context.edits.applyEdit(count, [command, errorCode](EntryStore &target) -> Result<void> {
+        TRY((target.*command)(errorCode));
+        return {};
+    });
 }
 
 QStringList EntryController::labels(const RecordId &trackerId) const

@@ -51,8 +51,7 @@ private:
     void withdrawLabelOffer();
     void setPaymentKind(PaymentKind kind);
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
-    void retryRejectedChanges(const QString &errorCode);
-    void discardRejectedChanges(const QString &errorCode);
+    void applyToRejected(Result<qint64> (RecordStore::*command)(const QString &), const QString &errorCode);
 
     const ControllerContext &m_context;
     EntryBrowser &m_browser;

@@ -3,7 +3,6 @@
 #include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/backupscheduler.h"
 #include "ui/mainwindow/leaveconfirmation.h"
-#include "ui/pages/entrypage.h"
 
 #include <QFileInfo>
 
@@ -16,9 +15,8 @@ Workspace::ShownEntries::ShownEntries(MainWindow &window, EntryTableModel &model
 
 Workspace::ShownEntries::~ShownEntries() { m_window.setEntryModel(nullptr); }
 
-Workspace::Workspace(const Services &services, QObject *parent)
-    : QObject(parent),
-      m_session(services.database, services.clock),
+Workspace::Workspace(const Services &services)
+    : m_session(services.database, services.clock),
       m_window(services.window),
       m_shownEntries(m_window, m_session.model()),
       m_edits(m_session, m_window),
@@ -35,8 +33,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
                 m_window.state(),
                 m_window.pages(),
                 m_window.message()},
-      m_drafts(JournalDrafts(services.paths, m_session.account().id), m_window.pages().entryPage().form(),
-               m_window.message()),
+      m_drafts(m_context),
       m_entries(m_context),
       m_conflicts(m_context, m_entries.entryActions()),
       m_undo(m_context),

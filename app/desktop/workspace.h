@@ -51,7 +51,7 @@ public:
     };
 
     /// Opens the current account of the database. A window has at most one workspace at a time.
-    explicit Workspace(const Services &services, QObject *parent = nullptr);
+    explicit Workspace(const Services &services);
     ~Workspace() override;
 
     AccountSession &session() { return m_session; }
