@@ -251,16 +251,7 @@ QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
         if (previous.contains(id))
             changes.append({id, stored, inactiveSetting(stored), settingsName});
     }
-
-    QMap<RecordId, Fields> rules = tracker.stored.rules;
-    for (const Recurrence &rule : tracker.recurrences) {
-        const auto before = rules.contains(rule.id) ? std::optional(rules.take(rule.id)) : std::nullopt;
-        if (const Fields after = rule.toFields(tracker.id); before != after)
-            changes.append({rule.id, before, after, recurrenceCollection().name});
-    }
-    for (const auto &[id, removed] : rules.asKeyValueRange())
-        changes.append({id, removed, std::nullopt, recurrenceCollection().name});
-    return changes;
+    return changes + recurrenceChanges(tracker.id, tracker.recurrences, tracker.stored.rules);
 }
 
 QList<RecordChange> copiedSettingChanges(const Tracker &source)

@@ -217,4 +217,18 @@ bool areSimilarRules(const Recurrence &a, const Recurrence &b)
            (haveSameText || first.values == second.values);
 }
 
+QList<RecordChange> recurrenceChanges(const RecordId &trackerId, const QList<Recurrence> &rules,
+                                      QMap<RecordId, Fields> stored)
+{
+    QList<RecordChange> changes;
+    for (const Recurrence &rule : rules) {
+        const auto before = stored.contains(rule.id) ? std::optional(stored.take(rule.id)) : std::nullopt;
+        if (const Fields after = rule.toFields(trackerId); before != after)
+            changes.append({rule.id, before, after, recurrenceCollection().name});
+    }
+    for (const auto &[id, removed] : stored.asKeyValueRange())
+        changes.append({id, removed, std::nullopt, recurrenceCollection().name});
+    return changes;
+}
+
 } // namespace daybook

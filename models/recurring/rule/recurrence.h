@@ -67,5 +67,8 @@ struct Recurrence
 DateRange daysOf(const Occurrence &occurrence);
 /// Returns true if a user has probably created both rules for the same purpose.
 bool areSimilarRules(const Recurrence &a, const Recurrence &b);
+/// Returns the changes that turn the \p stored records of the tracker \p trackerId into \p rules.
+QList<RecordChange> recurrenceChanges(const RecordId &trackerId, const QList<Recurrence> &rules,
+                                      QMap<RecordId, Fields> stored);
 
 } // namespace daybook
