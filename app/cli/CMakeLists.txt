@@ -2,6 +2,7 @@ add_library(daybook-cli_objects OBJECT
   ../platform/compacthelpformatter.h
   ../platform/manualpage.h
   accountcommands.cpp
+  accountformat.cpp accountformat.h
   authcommands.cpp
   waitfor.h
   backupcommands.cpp
@@ -20,6 +21,8 @@ add_library(daybook-cli_objects OBJECT
   listcommand.cpp
   main.cpp
   queuecommands.cpp
+  queueformat.cpp queueformat.h
+  recordformat.cpp recordformat.h
   recurringcommands.cpp
   settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
@@ -29,6 +32,7 @@ add_library(daybook-cli_objects OBJECT
   texttable.cpp texttable.h
   todaycommand.cpp
   trackercommands.cpp
+  trackerformat.cpp trackerformat.h
   unitcommand.cpp)
 # CLI11 is slow to compile. Do not compile it again when a command changes.
 set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

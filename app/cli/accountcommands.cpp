@@ -1,5 +1,5 @@
+#include "app/cli/accountformat.h"
 #include "app/cli/commands.h"
-#include "app/cli/formatting.h"
 #include "app/cli/waitfor.h"
 #include "app/platform/terminal.h"
 #include "app/profile/accountselector.h"
@@ -8,6 +8,8 @@
 
 #include <DaybookSync/Revocation>
 #include <DaybookSync/ServerAddress>
+
+#include <QJsonArray>
 
 namespace daybook {
 

@@ -1,3 +1,4 @@
+#include "app/cli/accountformat.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"

@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/recordformat.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"

@@ -1,7 +1,6 @@
 #include "app/cli/commands.h"
 
 #include "app/cli/entrytext.h"
-#include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
 #include "app/platform/terminal.h"

@@ -1,5 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/queueformat.h"
+#include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/supportreport.h"

@@ -1,6 +1,6 @@
 #include "app/cli/entrytext.h"
 
-#include "app/cli/formatting.h"
+#include "app/cli/recordformat.h"
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "models/entry/fieldtext.h"

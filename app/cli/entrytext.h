@@ -5,7 +5,7 @@
 
 #include <DaybookSync/RecordDetails>
 
-// Text about entries for users. Tables fit the terminalWidth(). See formatting.h for the lines of scripts.
+// Text about entries for users. Tables fit the terminalWidth(). See recordformat.h for the lines of scripts.
 
 namespace daybook {
 

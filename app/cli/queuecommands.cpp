@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/queueformat.h"
 #include "sync/internal/text.h"
 
 #include <QDeadlineTimer>

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
+#include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
 #include "models/recurring/dueitems.h"

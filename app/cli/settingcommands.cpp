@@ -1,8 +1,8 @@
 // The commands for the dated settings of trackers: prices and skipped days.
 
 #include "app/cli/commands.h"
-#include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/trackerformat.h"
 
 namespace daybook {
 

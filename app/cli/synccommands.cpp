@@ -1,5 +1,8 @@
+#include "app/cli/accountformat.h"
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/queueformat.h"
+#include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"

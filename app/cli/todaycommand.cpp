@@ -1,6 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
-#include "app/cli/formatting.h"
+#include "app/cli/recordformat.h"
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "app/profile/remindermarks.h"

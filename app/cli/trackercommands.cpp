@@ -2,6 +2,7 @@
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "app/cli/trackerformat.h"
 #include "app/profile/sampledata.h"
 #include "models/store/bulkeditor.h"
 #include "models/store/importedcopies.h"
@@ -930,6 +931,27 @@ Result<QByteArray> parseTimeZone(const QString &text)
     return expectedError(u"system, or a time zone such as Europe/Berlin"_s, text);
 }
 
+QJsonObject settingsJson(const AccountSettings &settings)
+{
+    return {{u"weekStart"_s, settings.weekStart ? weekdayName(*settings.weekStart) : QJsonValue()},
+            {u"dayStartHour"_s, settings.dayStartHour},
+            {u"timeZone"_s, nonEmptyOrNull(QString::fromUtf8(settings.timeZone))}};
+}
+
+QString settingsText(const AccountSettings &settings)
+{
+    const Calendar calendar(settings);
+    const auto origin = [&settings](bool isSet) {
+        if (isSet)
+            return ""_L1;
+        return settings.automaticWeekStart ? " (automatic)"_L1 : " (system)"_L1;
+    };
+    return u"week start: %1%2\nday start: %3\ntime zone: %4%5\n"_s.arg(
+        weekdayName(calendar.weekStart()), origin(settings.weekStart.has_value()),
+        QTime(settings.dayStartHour, 0).toString(u"HH:mm"), QString::fromUtf8(calendar.timeZone().id()),
+        origin(!settings.timeZone.isEmpty()));
+}
+
 struct SettingsArguments
 {
     std::optional<std::optional<Qt::DayOfWeek>> weekStart; ///< an empty inner value selects the system's day
@@ -948,7 +970,7 @@ Result<ExitCode> runSettings(const CommandContext &context, const SettingsArgume
         TRY(store->saveSettings(settings));
         context.notifyDataChanged();
     }
-    context.console.printResult(toJson(settings), toText(settings));
+    context.console.printResult(settingsJson(settings), settingsText(settings));
     return ExitCode::Success;
 }
 
