@@ -3,6 +3,7 @@ add_library(daybook-cli_objects OBJECT
   ../platform/manualpage.h
   accountcommands.cpp
   accountformat.cpp accountformat.h
+  accountsettingscommands.cpp
   authcommands.cpp
   waitfor.h
   backupcommands.cpp
@@ -24,6 +25,7 @@ add_library(daybook-cli_objects OBJECT
   queueformat.cpp queueformat.h
   recordformat.cpp recordformat.h
   recurringcommands.cpp
+  sampledatacommand.cpp
   settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
   statscommand.cpp
@@ -32,7 +34,11 @@ add_library(daybook-cli_objects OBJECT
   texttable.cpp texttable.h
   todaycommand.cpp
   trackercommands.cpp
+  trackerdeletecommands.cpp
+  trackereditcommands.cpp
   trackerformat.cpp trackerformat.h
+  trackermergecommands.cpp
+  trackeroptions.cpp trackeroptions.h
   unitcommand.cpp)
 # CLI11 is slow to compile. Do not compile it again when a command changes.
 set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -68,6 +68,13 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
 /// Returns the key of the visible or calculated field \p name of \p tracker; see Tracker::uniqueNameOf().
 /// Fails if there is none.
 Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
+/// Returns the number of entries of \p tracker.
+Result<qint64> countEntries(const EntryStore &store, const Tracker &tracker);
+/// Notifies the desktop application of a change, and prints the tracker \p id as it is stored now.
+Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &store, const RecordId &id);
+/// Calls \p change for the tracker \p name, and prints the result.
+Result<ExitCode> changeTracker(const CommandContext &context, const QString &name,
+                               const std::function<Result<void>(EntryStore &, const Tracker &)> &change);
 
 /// Returns the id that \p text spells out, or the only id in \p store that \p text abbreviates. The id can
 /// belong to a tracker or a setting. The error for an ambiguous \p text lists the candidates.
@@ -108,10 +115,17 @@ void addInspectionCommands(Command parent); ///< in entrycommands.cpp
 void addResolutionCommands(Command parent); ///< in entrycommands.cpp
 void addTrackerCommands(Command parent);
 void addStatsCommand(Command parent);
+void addTrackerAddCommand(Command parent);       ///< in trackereditcommands.cpp
+void addTrackerEditCommand(Command parent);      ///< in trackereditcommands.cpp
+void addTrackerMergeCommand(Command parent);     ///< in trackermergecommands.cpp
+void addCombineFieldsCommand(Command parent);    ///< in trackermergecommands.cpp
+void addTrackerDeleteCommand(Command parent);    ///< in trackerdeletecommands.cpp
+void addTrackerUndeleteCommand(Command parent);  ///< in trackerdeletecommands.cpp
 void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
 void addTrackerUnitCommand(Command tracker);     ///< in unitcommand.cpp
 void addRecurringCommands(Command parent);
-void addSetupCommands(Command parent); ///< in trackercommands.cpp
+void addAccountSettingsCommands(Command parent);
+void addSampleDataCommand(Command parent);
 void addSyncCommands(Command parent);
 void addQueueCommands(Command parent);
 void addAuthCommands(Command parent);

@@ -26,7 +26,8 @@ void addAllCommands(Command program)
     addTrackerCommands(program);
     addRecurringCommands(program);
     addStatsCommand(program);
-    addSetupCommands(program);
+    addAccountSettingsCommands(program);
+    addSampleDataCommand(program);
     program.beginSection("Sync commands");
     addSyncCommands(program);
     addQueueCommands(program);
