@@ -335,10 +335,10 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
     return ExitCode::Success;
 }
 
-/// Syncs, and returns Success if the server then has all records of \p account. Otherwise prints why the data
-/// is not removed.
-ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArguments &arguments,
-                               const Account &account)
+/// Syncs, and returns Success if \p account then has no removalRisk(). Otherwise prints why the data is not
+/// removed.
+ExitCode checkRemovalIsSafe(const CommandContext &context, const SignOutArguments &arguments,
+                            const Account &account)
 {
     Console &console = context.console;
     const auto refuse = [&console](Error error, const QString &advice, std::optional<ExitCode> code = {}) {
@@ -346,6 +346,12 @@ ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArgum
                         "this computer has, add --force."_s.arg(advice);
         return console.printError(error, code);
     };
+    const Error draftError{ErrorKind::Rejected,
+                           u"Nothing was removed, because the draft of a journal entry is not "
+                           "synced. Save it in the window, or add --force to lose it."_s};
+    if (!JournalDrafts(context.paths, account.id)
+             .isEmpty()) // Saves the user from waiting for the comparison.
+        return console.printError(draftError);
     if (!account.signedIn)
         return refuse({ErrorKind::Credentials, u"Cannot check that the server has all entries, because %1 is "
                                                "signed out"_s.arg(toSingleLine(account.username))},
@@ -357,7 +363,12 @@ ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArgum
         account.id, {[&console](const Progress::Value &value) {
             console.showProgress(u"Comparing with the server: %1"_s.arg(formatEntryCount(value.count)));
         }});
-    if (!comparison) {
+    const RemovalRisk risk = removalRisk(context.paths, account.id, comparison);
+    if (risk == RemovalRisk::None)
+        return ExitCode::Success;
+    if (risk == RemovalRisk::JournalDraft)
+        return console.printError(draftError);
+    if (risk == RemovalRisk::FailedComparison) {
         Error error = comparison.error();
         if (error.detail.endsWith(u'.'))
             error.detail.chop(1);
@@ -365,8 +376,6 @@ ExitCode checkServerHasAllData(const CommandContext &context, const SignOutArgum
         return refuse(error, u"Try again later, or export the entries."_s);
     }
     const qint64 count = comparison->unconfirmedCount();
-    if (count == 0)
-        return ExitCode::Success;
     const Error mismatch{ErrorKind::Rejected, u"%1 did not match the server"_s.arg(formatEntryCount(count))};
     if (count > comparison->unsyncedCount)
         return refuse(mismatch, u"Run 'daybook-cli verify --remote' to see the differences."_s,
@@ -387,11 +396,7 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
 {
     const bool isForced = arguments.forceRemoval;
     if (!isForced) {
-        if (!JournalDrafts(context.paths, account.id).isEmpty())
-            return Error{
-                ErrorKind::Rejected,
-                u"Nothing was removed, because the draft of a journal entry is not synced. Save it in the window, or add --force to lose it."_s};
-        if (const auto code = checkServerHasAllData(context, arguments, account); code != ExitCode::Success)
+        if (const auto code = checkRemovalIsSafe(context, arguments, account); code != ExitCode::Success)
             return code;
     }
     TRY(context.accounts.scheduleRemoval(account.id, isForced));

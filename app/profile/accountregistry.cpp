@@ -74,6 +74,15 @@ AccountOptions accountOptions(const ProfilePaths &paths)
             .certificatesPath = paths.certificatesPath()};
 }
 
+RemovalRisk removalRisk(const ProfilePaths &paths, AccountId id, const Result<ServerComparison> &comparison)
+{
+    if (!comparison)
+        return RemovalRisk::FailedComparison;
+    if (comparison->unconfirmedCount() > 0)
+        return RemovalRisk::UnconfirmedRecords;
+    return JournalDrafts(paths, id).isEmpty() ? RemovalRisk::None : RemovalRisk::JournalDraft;
+}
+
 Result<QStringList> finishRemovals(const ProfilePaths &paths)
 {
     return runRemovals(paths, &AccountManager::finishRemovals);

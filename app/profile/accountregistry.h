@@ -4,6 +4,7 @@
 
 #include <DaybookSync/AccountManager>
 #include <DaybookSync/Progress>
+#include <DaybookSync/RecordDifference>
 
 namespace daybook {
 
@@ -16,6 +17,12 @@ enum class ExistingFile;
 /// Returns the options that the desktop application and `daybook-cli` share, so that both find the session.
 AccountOptions accountOptions(const ProfilePaths &paths);
 
+/// The reason why removing an account from this computer could lose data.
+enum class RemovalRisk { None, FailedComparison, UnconfirmedRecords, JournalDraft };
+
+/// Decides whether account \p id can be removed without the user's consent to a loss, which requires None.
+/// Call it after AccountManager::compareWithServer(), because the user can write a draft in the meantime.
+RemovalRisk removalRisk(const ProfilePaths &paths, AccountId id, const Result<ServerComparison> &comparison);
 /// Calls AccountManager::finishRemovals(), and also erases the accounts from the other files of the folder.
 /// \returns the damagedDatabaseFiles() if an account was removed. They may still contain its data.
 Result<QStringList> finishRemovals(const ProfilePaths &paths);

@@ -74,14 +74,14 @@ void DataRemovalController::compare(const Account &account)
                     [this, account](const Result<ServerComparison> &comparison, bool isCanceled) {
                         if (isCanceled || !m_dialog)
                             return;
-                        if (!comparison)
-                            m_dialog->warnAboutFailedComparison(comparison.error());
-                        else if (comparison->unconfirmedCount() > 0)
-                            m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
-                        else if (!JournalDrafts(m_paths, account.id).isEmpty())
-                            m_dialog->warnAboutJournalDraft();
-                        else
-                            scheduleRemoval(account, Loss::Unconfirmed);
+                        switch (removalRisk(m_paths, account.id, comparison)) {
+                        case RemovalRisk::FailedComparison:
+                            return m_dialog->warnAboutFailedComparison(comparison.error());
+                        case RemovalRisk::UnconfirmedRecords:
+                            return m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
+                        case RemovalRisk::JournalDraft: return m_dialog->warnAboutJournalDraft();
+                        case RemovalRisk::None: return scheduleRemoval(account, Loss::Unconfirmed);
+                        }
                     },
                     [this](const Progress::Value &progress) {
                         if (m_dialog)
