@@ -1,8 +1,11 @@
 #include "app/cli/dateargument.h"
 
 #include "app/cli/commandline.h"
+#include "app/cli/formatting.h"
 #include "app/cli/suggestion.h"
+#include "models/calendar/datetimeformat.h"
 #include "models/calendar/timeresolver.h"
+#include "models/calendar/typeddatetime.h"
 
 #include <QRegularExpression>
 
@@ -11,50 +14,6 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Returns 1 for `monday` and `mon`, and so on, or 0 for other text.
-int weekdayNumber(const QString &text)
-{
-    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
-        const QString name = QLocale::c().dayName(day).toLower();
-        if (text == name || text == name.left(3))
-            return day;
-    }
-    return 0;
-}
-
-/// Returns the latest \p weekday that is not after \p day.
-QDate latestWeekday(int weekday, QDate day) { return day.addDays(-(day.dayOfWeek() - weekday + 7) % 7); }
-
-QDate dayBefore(QDate today, int count, PeriodUnit unit)
-{
-    switch (unit) {
-    case PeriodUnit::Day: return today.addDays(-count);
-    case PeriodUnit::Week: return today.addDays(-7LL * count);
-    case PeriodUnit::Month: return today.addMonths(-count);
-    case PeriodUnit::Year: return today.addYears(-count);
-    }
-    return {};
-}
-
-/// Returns a null date if \p text does not name a single day.
-QDate singleDay(const QString &text, QDate today)
-{
-    static const QStringList nearDays{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
-    if (nearDays.contains(text))
-        return today.addDays(nearDays.indexOf(text) - 1);
-    if (const int weekday = weekdayNumber(text))
-        return latestWeekday(weekday, today);
-    if (const int weekday = weekdayNumber(text.section(u' ', 1)); weekday != 0 && text.startsWith("last "_L1))
-        return latestWeekday(weekday, today.addDays(-1));
-    if (const int weekday = weekdayNumber(text.section(u' ', 1)); weekday != 0 && text.startsWith("next "_L1))
-        return latestWeekday(weekday, today.addDays(7));
-    static const QRegularExpression agoPattern(u"^([0-9]{1,3}) (day|week|month|year)s? ago$"_s);
-    const QRegularExpressionMatch ago = agoPattern.match(text);
-    if (const auto unit = periodUnitFromName(ago.captured(2)))
-        return dayBefore(today, ago.captured(1).toInt(), *unit);
-    return QDate::fromString(text, u"yyyy-MM-dd");
-}
 
 /// Returns an unbounded range if \p text names no week, month or year.
 DateRange spanOfDays(const QString &text, const Calendar &calendar, QDate today)
@@ -77,15 +36,14 @@ Error invalidDateError(const QString &expectation, const QString &text)
 {
     QStringList words{u"yesterday"_s, u"today"_s, u"tomorrow"_s};
     for (int day = Qt::Monday; day <= Qt::Sunday; ++day)
-        words += QLocale::c().dayName(day).toLower();
+        words += weekdayName(day);
     static const QRegularExpression isoPattern(uR"(^\d{4}-\d\d-\d\d)"_s);
     if (text.contains(isoPattern) && !QDate::fromString(text.left(10), Qt::ISODate).isValid())
         return {ErrorKind::InvalidArgument, u"'%1' does not exist in the calendar"_s.arg(text.left(10))};
     Error error = expectedError(expectation, text);
     const QString word = text.simplified().section(u' ', 0, 0);
-    if (const QString question = suggestion(word, words); !question.isEmpty() &&
-                                                          weekdayNumber(word.toLower()) == 0 &&
-                                                          !words.contains(word, Qt::CaseInsensitive))
+    if (const QString question = suggestion(word, words);
+        !question.isEmpty() && !TypedDateTime::parsePortable(word, anyPresent().today()))
         error.detail += u'.' + question;
     return error;
 }
@@ -115,8 +73,9 @@ Result<DateArgument> DateArgument::parseDay(const QString &text)
 
 DateRange DateArgument::days(const Present &present) const
 {
-    if (const QDate day = singleDay(m_text, present.today()); day.isValid())
-        return {day, day};
+    if (const auto typed = TypedDateTime::parsePortable(m_text, present.today());
+        typed && typed->time.isNull())
+        return {typed->date, typed->date};
     return spanOfDays(m_text, present.calendar, present.today());
 }
 
@@ -126,8 +85,7 @@ const char *const TimeArgument::help =
 
 Result<TimeArgument> TimeArgument::parse(const QString &text)
 {
-    static const QRegularExpression pattern(
-        uR"(^(?:(?<day>.+)(?: |(?<=\d)T))?(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d))?(?<offset>Z|[+-]\d\d:\d\d)?$)"_s);
+    static const QRegularExpression offsetPattern(uR"((?<=\d)(Z|[+-]\d\d:\d\d)$)"_s);
     const Error invalid =
         invalidDateError(u"2026-05-01, 07:30, 'yesterday 21:15' or an RFC 3339 time"_s, text);
     TimeArgument argument;
@@ -136,26 +94,16 @@ Result<TimeArgument> TimeArgument::parse(const QString &text)
         argument.m_exact = exact->time();
         return argument;
     }
-    const QRegularExpressionMatch match = pattern.match(text.simplified());
+    const QString offset = offsetPattern.match(text.simplified()).captured();
     argument.m_removesTime = text.endsWith(" -"_L1);
-    const QString dayText =
-        match.hasMatch() ? match.captured(u"day") : text.chopped(argument.m_removesTime ? 2 : 0);
-    if (!match.hasMatch() || !dayText.isEmpty()) {
-        const auto day = DateArgument::parseDay(dayText);
-        if (!day)
-            return invalid;
-        argument.m_day = *day;
-    }
-    if (!match.hasMatch())
-        return argument;
-
-    argument.m_time = QTime(match.captured(u"hour").toInt(), match.captured(u"minute").toInt(),
-                            match.captured(u"second").toInt());
-    if (!argument.m_time.isValid())
+    argument.m_dayAndTime = text.simplified();
+    argument.m_dayAndTime.chop(argument.m_removesTime ? 2 : offset.size());
+    const auto typed = TypedDateTime::parsePortable(argument.m_dayAndTime, anyPresent().today());
+    if (!typed || (argument.m_removesTime && typed->time.isValid()))
         return invalid;
-    if (const QString offset = match.captured(u"offset"); !offset.isEmpty()) {
-        const auto exact =
-            EntryTime::fromString(dayText + u'T' + argument.m_time.toString(Qt::ISODate) + offset);
+    if (!offset.isEmpty()) {
+        const QString day = argument.m_dayAndTime.left("yyyy-MM-dd"_L1.size());
+        const auto exact = EntryTime::fromString(day + u'T' + typed->time.toString(Qt::ISODate) + offset);
         if (!exact)
             return invalid;
         argument.m_exact = exact->time();
@@ -170,11 +118,13 @@ Result<EntryTime> TimeArgument::resolve(const Present &present,
     if (m_exact)
         return EntryTime(m_text.trimmed().endsWith(u'Z') ? withLocalOffset(m_exact->instant) : *m_exact);
     const auto previousTime = previous ? previous->time() : std::nullopt;
-    QTime time = m_time;
+    const TypedDateTime typed =
+        TypedDateTime::parsePortable(m_dayAndTime, present.today()).value_or(TypedDateTime());
+    QTime time = typed.time;
     if (time.isNull() && previousTime && !m_removesTime)
         time = previousTime->wallClock().time();
-    const bool keepsDate = m_day.isNull() && previous;
-    QDate date = m_day.isNull() ? present.today() : m_day.days(present).from;
+    const bool keepsDate = typed.date.isNull() && previous;
+    QDate date = typed.date.isNull() ? present.today() : typed.date;
     if (time.isNull())
         return EntryTime(date);
 
@@ -186,14 +136,15 @@ Result<EntryTime> TimeArgument::resolve(const Present &present,
         date = date.addDays(1);
     const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
     QList<OffsetDateTime> times = TimeResolver().resolve(clockTime);
-    const bool omitsPart = m_day.isNull() || m_time.isNull();
-    if (omitsPart && previousTime && *previousTime != withLocalOffset(previousTime->instant))
+    const bool omitsPart = typed.date.isNull() || typed.time.isNull();
+    if (omitsPart && previousTime && !hasLocalOffset(*previousTime))
         times = {{clockTime - previousTime->utcOffset, previousTime->utcOffset}};
     // The conversion checks the range of years.
     if (times.isEmpty() || !OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
         return Error{ErrorKind::InvalidArgument,
                      u"The time '%1' does not exist in the local time zone. Check --at."_s.arg(m_text)};
-    if (m_day.isNull() && !keepsDate && times.first().instant > present.now.instant + std::chrono::hours(1))
+    if (typed.date.isNull() && !keepsDate &&
+        times.first().instant > present.now.instant + std::chrono::hours(1))
         return Error{ErrorKind::InvalidArgument,
                      u"It is not yet %1. Name the day, as in --at 'yesterday %1'."_s.arg(m_text)};
     return EntryTime(times.first());

@@ -59,9 +59,8 @@ public:
 private:
     QString m_text;
     std::optional<OffsetDateTime> m_exact; ///< set if the text has a UTC offset
-    DateArgument m_day;
-    QTime m_time;
-    bool m_removesTime = false; ///< a hyphen follows the day
+    QString m_dayAndTime;                  ///< for TypedDateTime::parsePortable()
+    bool m_removesTime = false;            ///< a hyphen follows the day
 };
 
 } // namespace daybook

@@ -1,6 +1,5 @@
 #include "models/tracker/editing/trackermerge.h"
 
-#include "models/figures/targettext.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"

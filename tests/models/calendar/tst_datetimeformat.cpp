@@ -83,6 +83,41 @@ private Q_SLOTS:
               "expected");
     }
 
+    void parsesPortableText_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+        const auto add = [](const char *text, const char *expected) {
+            QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(expected);
+        };
+        add("2026-05-01", "2026-05-01");
+        add("2026-05-01T7:30", "2026-05-01 07:30:00");
+        add("07:30:15", "07:30:15");
+        add("Yesterday  21:15", "2026-01-12 21:15:00"); // Today is Tuesday, 2026-01-13.
+        add("tomorrow", "2026-01-14");
+        add("tue", "2026-01-13");
+        add("wednesday", "2026-01-07");
+        add("last tuesday", "2026-01-06");
+        add("next tue 8:00", "2026-01-20 08:00:00");
+        add("1 day ago", "2026-01-12");
+        add("2 weeks ago", "2025-12-30");
+        add("13 months ago 9:00", "2024-12-13 09:00:00");
+        for (const char *text :
+             {"", "1/2/2026", "Dec 30", "2026-5-1", "26-05-01", "2026-02-30", "7 pm", "7:3", "24:00",
+              "7:30:60", "today7:30", "today, 7:30", "lastmonday", "mond", "1000 days ago", "٠٧:٣٠"})
+            add(text, "invalid");
+    }
+
+    void parsesPortableText()
+    {
+        QFETCH(QString, text);
+        const auto typed = TypedDateTime::parsePortable(text, {2026, 1, 13});
+        QTEST(typed
+                  ? QString(typed->date.toString(Qt::ISODate) + typed->time.toString(u" HH:mm:ss")).trimmed()
+                  : QStringLiteral("invalid"),
+              "expected");
+    }
+
     void parsesDisplayedTextOfEveryLocale()
     {
         QStringList failures;
