@@ -58,9 +58,9 @@ Result<void> BulkEditor::correctUnits(Tracker edited, const QList<UnitCorrection
         TRY(correction.applyTo(edited));
     TRY(m_store.checkName(edited));
     TRY_ASSIGN(auto lastChanges, m_store.changesToSave(edited));
-    TRY_ASSIGN(const QDate day, m_store.today());
-    if (!lastChanges.isEmpty())
-        lastChanges = trackerChanges(withStartTimes(edited, day, m_store.handle().clock->now()), targetStart);
+    if (!lastChanges.isEmpty()) {
+        TRY_ASSIGN(lastChanges, m_store.datedChanges(edited, targetStart));
+    }
     QList<RecordId> listed;
     if (ids) {
         listed = *ids;

@@ -2,6 +2,7 @@
 
 #include "models/recurring/dueitems.h"
 #include "models/store/entryqueries.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"
 
@@ -226,8 +227,17 @@ Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
     TRY(checkName(tracker));
     TRY(checkTracker(tracker));
     const MutationKind kind = tracker.isInUse() ? MutationKind::Edit : MutationKind::Add;
+    TRY_ASSIGN(const QList<RecordChange> changes, datedChanges(tracker, targetStart));
+    return apply(kind, changes);
+}
+
+/// Returns the changes that save \p tracker, whose new settings start today.
+Result<QList<RecordChange>> EntryStore::datedChanges(Tracker tracker, QDate targetStart) const
+{
     TRY_ASSIGN(const QDate day, today());
-    return apply(kind, trackerChanges(withStartTimes(tracker, day, handle().clock->now()), targetStart));
+    if (entryStyleOf(tracker).recordsLapses && tracker.startDay.isNull() && !tracker.stored.latestEntryAt)
+        tracker.startDay = day;
+    return trackerChanges(withStartTimes(tracker, day, handle().clock->now()), targetStart);
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)

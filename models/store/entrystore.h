@@ -112,6 +112,7 @@ private:
     using RecordStore::update;
 
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
+    Result<QList<RecordChange>> datedChanges(Tracker tracker, QDate targetStart) const;
     Result<void> checkName(const Tracker &tracker) const;
     Result<RecordId> insertEntry(const EntryFields &fields);
 };
