@@ -139,21 +139,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln dose(s)</source>
-        <translation>
-            <numerusform>%Ln dose</numerusform>
-            <numerusform>%Ln doses</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln extra</source>
-        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln extra</numerusform>
-            <numerusform>%1, %Ln extra</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>mean of %Ln reading(s)</source>
         <translation>
             <numerusform>mean of %Ln reading</numerusform>
@@ -172,6 +157,24 @@
         <translation>
             <numerusform>The figures leave out %Ln impossible value of “%1”. A value counts after you correct or confirm it.</numerusform>
             <numerusform>The figures leave out %Ln impossible values of “%1”. A value counts after you correct or confirm it.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MedicationSubject</name>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation>
+            <numerusform>%Ln dose</numerusform>
+            <numerusform>%Ln doses</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln extra</source>
+        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln extra</numerusform>
+            <numerusform>%1, %Ln extra</numerusform>
         </translation>
     </message>
 </context>

@@ -281,6 +281,41 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>BloodPressureSubject</name>
+    <message>
+        <source>Systolic</source>
+        <translation>수축기</translation>
+    </message>
+    <message>
+        <source>Diastolic</source>
+        <translation>이완기</translation>
+    </message>
+    <message>
+        <source>Pulse</source>
+        <translation>맥박</translation>
+    </message>
+    <message>
+        <source>Readings and averages</source>
+        <translation>측정값과 평균</translation>
+    </message>
+    <message>
+        <source>Blood Pressure</source>
+        <translation>혈압</translation>
+    </message>
+    <message>
+        <source>Your upper limits</source>
+        <translation>나의 상한값</translation>
+    </message>
+    <message>
+        <source>Systolic/diastolic</source>
+        <translation>수축기/이완기</translation>
+    </message>
+    <message>
+        <source>“%1” is not a pair of limits. Enter the systolic limit, a slash and the lower diastolic limit.</source>
+        <translation>“%1”은(는) 상한값 쌍이 아닙니다. 수축기 상한, 슬래시, 그보다 낮은 이완기 상한을 차례로 입력하세요.</translation>
+    </message>
+</context>
+<context>
     <name>Calculator</name>
     <message>
         <source>The formula of “%1” uses a field that was removed. Correct the formula.</source>
@@ -369,6 +404,53 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>not avoided</source>
         <translation>참지 못함</translation>
+    </message>
+</context>
+<context>
+    <name>CarSubject</name>
+    <message>
+        <source>Car</source>
+        <translation>자동차</translation>
+    </message>
+    <message>
+        <source>Odometer</source>
+        <translation>주행 거리계</translation>
+    </message>
+    <message>
+        <source>Fuel</source>
+        <translation>주유량</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>Not full</source>
+        <translation>부분 주유</translation>
+    </message>
+    <message>
+        <source>Missed one</source>
+        <translation>이전 주유 누락</translation>
+    </message>
+    <message>
+        <source>Fill-ups and fuel economy</source>
+        <translation>주유와 연비</translation>
+    </message>
+    <message>
+        <source>Units</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>You did not fill the tank completely. This fuel counts toward the economy at the next full tank.</source>
+        <translation>연료를 가득 채우지 않았습니다. 이번 주유량은 다음에 가득 채울 때 연비에 반영됩니다.</translation>
+    </message>
+    <message>
+        <source>The previous fill-up has no entry, so no economy is calculated for the distance up to this one.</source>
+        <translation>직전 주유의 기록이 없으므로 이번 주유까지의 거리는 연비 계산에서 제외됩니다.</translation>
+    </message>
+    <message>
+        <source>Economy</source>
+        <translation>연비</translation>
     </message>
 </context>
 <context>
@@ -694,6 +776,25 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>%1, above the range</source>
         <translation>%1, 범위 초과</translation>
+    </message>
+</context>
+<context>
+    <name>EntryStyle</name>
+    <message>
+        <source>%1 · last entry %2</source>
+        <translation>%1 · 마지막 기록 %2</translation>
+    </message>
+    <message>
+        <source>Do you want to save the default value, %1, with this note?</source>
+        <translation>이 메모와 함께 기본값 %1을(를) 저장하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Save With Value</source>
+        <translation>값과 함께 저장</translation>
+    </message>
+    <message>
+        <source>Save Without Value</source>
+        <translation>값 없이 저장</translation>
     </message>
 </context>
 <context>
@@ -1704,14 +1805,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>최고 %1</translation>
     </message>
     <message>
-        <source>Reading fell</source>
-        <translation>검침값 감소</translation>
-    </message>
-    <message>
-        <source>typo or replaced meter?</source>
-        <translation>오타 또는 계량기 교체?</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <comment>total and period</comment>
         <extracomment>A total and its period, such as &quot;186 kWh this month&quot;.</extracomment>
@@ -1746,14 +1839,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1 이하</translation>
     </message>
     <message>
-        <source>Suspect reading</source>
-        <translation>의심스러운 지침</translation>
-    </message>
-    <message>
-        <source>left out of the figures</source>
-        <translation>통계에서 제외됨</translation>
-    </message>
-    <message>
         <source>in range</source>
         <translation>범위 내</translation>
     </message>
@@ -1772,10 +1857,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>goal reached</source>
         <translation>목표 달성</translation>
-    </message>
-    <message>
-        <source>Spending</source>
-        <translation>지출</translation>
     </message>
     <message>
         <source>for this period</source>
@@ -1808,38 +1889,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Goal: %1</source>
         <translation>목표: %1</translation>
-    </message>
-    <message>
-        <source>Income</source>
-        <translation>수입</translation>
-    </message>
-    <message>
-        <source>without refunds</source>
-        <translation>환불 제외</translation>
-    </message>
-    <message>
-        <source>Balance</source>
-        <translation>수지</translation>
-    </message>
-    <message>
-        <source>income less spending</source>
-        <translation>수입에서 지출을 뺀 금액</translation>
-    </message>
-    <message>
-        <source>some prices are missing</source>
-        <translation>일부 단가 없음</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>비용</translation>
-    </message>
-    <message>
-        <source>Estimate for %1</source>
-        <translation>%1년 예상 비용</translation>
-    </message>
-    <message>
-        <source>forecast for the whole year</source>
-        <translation>연간 예상치</translation>
     </message>
     <message>
         <source>Within budget</source>
@@ -1934,19 +1983,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
             <numerusform>%1, 값 %Ln개 제외</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln dose(s)</source>
-        <translation>
-            <numerusform>%Ln회 복용</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln extra</source>
-        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, 추가 %Ln회</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Distance</source>
         <translation>주행 거리</translation>
@@ -1956,24 +1992,8 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>체크한 날</translation>
     </message>
     <message>
-        <source>Today</source>
-        <translation>오늘</translation>
-    </message>
-    <message>
-        <source>Last dose</source>
-        <translation>마지막 복용</translation>
-    </message>
-    <message>
-        <source>Doses</source>
-        <translation>복용 횟수</translation>
-    </message>
-    <message>
         <source>Latest</source>
         <translation>최근</translation>
-    </message>
-    <message>
-        <source>Last night</source>
-        <translation>지난밤</translation>
     </message>
     <message numerus="yes">
         <source>mean of %Ln reading(s)</source>
@@ -1982,24 +2002,8 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         </translation>
     </message>
     <message>
-        <source>This month</source>
-        <translation>이번 달</translation>
-    </message>
-    <message>
         <source>until %1</source>
         <translation>%1까지</translation>
-    </message>
-    <message>
-        <source>at the latest reading</source>
-        <translation>최근 측정 기준</translation>
-    </message>
-    <message>
-        <source>%1 in a week</source>
-        <translation>일주일 동안 %1</translation>
-    </message>
-    <message>
-        <source>Days without</source>
-        <translation>참은 날</translation>
     </message>
     <message>
         <source>vs. part of %1</source>
@@ -2010,60 +2014,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1 대비</translation>
     </message>
     <message>
-        <source>budget: %1</source>
-        <translation>예산: %1</translation>
-    </message>
-    <message>
-        <source>of %1, after due items</source>
-        <translation>예산 %1, 예정 항목 반영</translation>
-    </message>
-    <message>
-        <source>Over budget</source>
-        <translation>예산 초과</translation>
-    </message>
-    <message>
-        <source>Left</source>
-        <translation>남은 금액</translation>
-    </message>
-    <message>
         <source>%1 over</source>
         <translation>%1 초과</translation>
     </message>
     <message>
         <source>%1 left</source>
         <translation>%1 남음</translation>
-    </message>
-    <message>
-        <source>%1 spent</source>
-        <translation>%1 지출</translation>
-    </message>
-    <message>
-        <source>%1 spent, %2 due</source>
-        <translation>%1 지출, %2 예정</translation>
-    </message>
-    <message>
-        <source>without it</source>
-        <translation>참는 중</translation>
-    </message>
-    <message>
-        <source>%1 without it</source>
-        <translation>%1 참는 중</translation>
-    </message>
-    <message>
-        <source>not done yet</source>
-        <translation>아직 안 함</translation>
-    </message>
-    <message>
-        <source>done today</source>
-        <translation>오늘 완료</translation>
-    </message>
-    <message>
-        <source>%1 · last reading %2</source>
-        <translation>%1 · 마지막 검침 %2</translation>
-    </message>
-    <message>
-        <source>last dose %1</source>
-        <translation>마지막 복용 %1</translation>
     </message>
     <message numerus="yes">
         <source>The total of “%1” leaves out %Ln entry(s) for which the formula has no result.</source>
@@ -2085,10 +2041,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Cost: %1</source>
-        <translation>요금: %1</translation>
-    </message>
-    <message>
         <source>%1 below goal</source>
         <translation>목표보다 %1 부족</translation>
     </message>
@@ -2102,6 +2054,124 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>
             <numerusform>불가능한 “%1” 값 %Ln개는 통계에서 제외됩니다. 값을 수정하거나 확인하면 통계에 포함됩니다.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>GlucoseSubject</name>
+    <message>
+        <source>Glucose</source>
+        <translation>혈당</translation>
+    </message>
+    <message>
+        <source>Fasting and after meals</source>
+        <translation>공복과 식후</translation>
+    </message>
+    <message>
+        <source>Your range</source>
+        <translation>나의 범위</translation>
+    </message>
+    <message>
+        <source>Lowest-highest</source>
+        <translation>최솟값-최댓값</translation>
+    </message>
+    <message>
+        <source>Fasting</source>
+        <translation>공복</translation>
+    </message>
+    <message>
+        <source>After Meal</source>
+        <translation>식후</translation>
+    </message>
+    <message>
+        <source>“%1” is not a range. Enter the lowest and the highest value, with a dash between them.</source>
+        <translation>“%1”은(는) 범위가 아닙니다. 최솟값과 최댓값을 대시로 이어서 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>HabitSubject</name>
+    <message>
+        <source>Done</source>
+        <translation>완료</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>횟수</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>횟수</translation>
+    </message>
+    <message>
+        <source>Check off each day</source>
+        <translation>매일 체크</translation>
+    </message>
+    <message>
+        <source>Habit</source>
+        <translation>습관</translation>
+    </message>
+    <message>
+        <source>Such as glasses of water</source>
+        <translation>예: 물 마신 잔 수</translation>
+    </message>
+    <message>
+        <source>Daily Count</source>
+        <translation>하루 횟수</translation>
+    </message>
+    <message>
+        <source>Count the days without it</source>
+        <translation>참은 날 세기</translation>
+    </message>
+    <message>
+        <source>Habit to Avoid</source>
+        <translation>끊을 습관</translation>
+    </message>
+    <message>
+        <source>Without it since</source>
+        <translation>참기 시작한 날</translation>
+    </message>
+    <message>
+        <source>Goal per day</source>
+        <translation>하루 목표</translation>
+    </message>
+    <message>
+        <source>Days</source>
+        <translation>날짜별 기록</translation>
+    </message>
+    <message>
+        <source>Days without</source>
+        <translation>참은 날</translation>
+    </message>
+    <message>
+        <source>without it</source>
+        <translation>참는 중</translation>
+    </message>
+    <message>
+        <source>%1 without it</source>
+        <translation>%1 참는 중</translation>
+    </message>
+    <message>
+        <source>not done yet</source>
+        <translation>아직 안 함</translation>
+    </message>
+    <message>
+        <source>done today</source>
+        <translation>오늘 완료</translation>
+    </message>
+    <message>
+        <source>Streak: %1</source>
+        <translation>%1 연속 달성</translation>
+    </message>
+    <message>
+        <source>Select at least one day.</source>
+        <translation>요일을 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>A habit needs a goal. Enter a number, such as 1.</source>
+        <translation>습관에는 목표가 필요합니다. 1처럼 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a date up to today. Enter a date, such as %2.</source>
+        <translation>“%1”은(는) 오늘까지의 날짜가 아닙니다. %2처럼 날짜를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -2324,6 +2394,36 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>JournalSubject</name>
+    <message>
+        <source>Notes by day</source>
+        <translation>날짜별 메모</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>일기</translation>
+    </message>
+</context>
+<context>
+    <name>LabelBudgetTable</name>
+    <message>
+        <source>Budgets by Label</source>
+        <translation>라벨별 예산</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
+</context>
+<context>
     <name>LabelBudgetText</name>
     <message>
         <source>Only a tracker for money has budgets by label. Choose another tracker.</source>
@@ -2347,6 +2447,90 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Restart Daybook to change the language.</source>
         <translation>언어를 변경하려면 Daybook을 다시 시작하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>MedicationSubject</name>
+    <message>
+        <source>The doses of one drug</source>
+        <translation>한 가지 약의 복용</translation>
+    </message>
+    <message>
+        <source>Medication</source>
+        <translation>복약</translation>
+    </message>
+    <message>
+        <source>Dose</source>
+        <translation>복용량</translation>
+    </message>
+    <message>
+        <source>Name of the drug</source>
+        <translation>약 이름</translation>
+    </message>
+    <message>
+        <source>Dose times</source>
+        <translation>복용 시각</translation>
+    </message>
+    <message>
+        <source>Add Dose</source>
+        <translation>복용 추가</translation>
+    </message>
+    <message>
+        <source>%1 · last dose %2</source>
+        <translation>%1 · 마지막 복용 %2</translation>
+    </message>
+    <message>
+        <source>Did you take the dose of %1, or is this only a note?</source>
+        <translation>%1만큼 복용했습니까, 아니면 메모만 남기시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Save With Dose</source>
+        <translation>복용과 함께 저장</translation>
+    </message>
+    <message>
+        <source>Save Note Only</source>
+        <translation>메모만 저장</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>Last dose</source>
+        <translation>마지막 복용</translation>
+    </message>
+    <message>
+        <source>Doses</source>
+        <translation>복용 횟수</translation>
+    </message>
+    <message>
+        <source>today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>last dose %1</source>
+        <translation>마지막 복용 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation>
+            <numerusform>%Ln회 복용</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2 중 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln extra</source>
+        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, 추가 %Ln회</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
+        <translation>“%1”은(는) 복용량이 아닙니다. 50 mg, 2 방울처럼 숫자와 단위를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -2917,6 +3101,187 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>MeterSubject</name>
+    <message>
+        <source>this month</source>
+        <translation>이번 달</translation>
+    </message>
+    <message>
+        <source>Suspect reading</source>
+        <translation>의심스러운 지침</translation>
+    </message>
+    <message>
+        <source>left out of the figures</source>
+        <translation>통계에서 제외됨</translation>
+    </message>
+    <message>
+        <source>Reading fell</source>
+        <translation>검침값 감소</translation>
+    </message>
+    <message>
+        <source>typo or replaced meter?</source>
+        <translation>오타 또는 계량기 교체?</translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation>이번 달</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>%1까지</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>some prices are missing</source>
+        <translation>일부 단가 없음</translation>
+    </message>
+    <message>
+        <source>for this period</source>
+        <translation>이 기간 기준</translation>
+    </message>
+    <message>
+        <source>Estimate for %1</source>
+        <translation>%1년 예상 비용</translation>
+    </message>
+    <message>
+        <source>forecast for the whole year</source>
+        <translation>연간 예상치</translation>
+    </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation>요금: %1</translation>
+    </message>
+    <message>
+        <source>%1 · last reading %2</source>
+        <translation>%1 · 마지막 검침 %2</translation>
+    </message>
+</context>
+<context>
+    <name>MoneySubject</name>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>Spending and budget</source>
+        <translation>지출과 예산</translation>
+    </message>
+    <message>
+        <source>Money</source>
+        <translation>가계부</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>금액</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>통화</translation>
+    </message>
+    <message>
+        <source>Budget per month</source>
+        <translation>월 예산</translation>
+    </message>
+    <message>
+        <source>Day on which your month starts</source>
+        <translation>한 달이 시작되는 날</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>%1 over</source>
+        <translation>%1 초과</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>%1 남음</translation>
+    </message>
+    <message>
+        <source>%1 spent</source>
+        <translation>%1 지출</translation>
+    </message>
+    <message>
+        <source>%1 spent, %2 due</source>
+        <translation>%1 지출, %2 예정</translation>
+    </message>
+    <message>
+        <source>budget: %1</source>
+        <translation>예산: %1</translation>
+    </message>
+    <message>
+        <source>of %1, after due items</source>
+        <translation>예산 %1, 예정 항목 반영</translation>
+    </message>
+    <message>
+        <source>Over budget</source>
+        <translation>예산 초과</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>남은 금액</translation>
+    </message>
+    <message>
+        <source>without refunds</source>
+        <translation>환불 제외</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>수지</translation>
+    </message>
+    <message>
+        <source>income less spending</source>
+        <translation>수입에서 지출을 뺀 금액</translation>
+    </message>
+    <message>
+        <source>“%1” does not name one currency. Enter its three-letter code, such as EUR or USD.</source>
+        <translation>“%1”만으로는 통화를 알 수 없습니다. EUR, USD처럼 세 글자 코드를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a day of the month. Enter a number from 1 to 31.</source>
+        <translation>“%1”은(는) 올바른 날이 아닙니다. 1부터 31까지의 숫자를 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>MoodSubject</name>
+    <message>
+        <source>A rating and a note</source>
+        <translation>평점과 메모</translation>
+    </message>
+    <message>
+        <source>Mood</source>
+        <translation>기분</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>Awful</source>
+        <translation>매우 나쁨</translation>
+    </message>
+    <message>
+        <source>Bad</source>
+        <translation>나쁨</translation>
+    </message>
+    <message>
+        <source>Okay</source>
+        <translation>보통</translation>
+    </message>
+    <message>
+        <source>Good</source>
+        <translation>좋음</translation>
+    </message>
+    <message>
+        <source>Great</source>
+        <translation>매우 좋음</translation>
+    </message>
+</context>
+<context>
     <name>Notation</name>
     <message>
         <source>The number “%1” is ambiguous.</source>
@@ -2949,6 +3314,21 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The dates have no year. In which year is the first row?</source>
         <translation>날짜에 연도가 없습니다. 첫 행은 몇 년입니까?</translation>
+    </message>
+</context>
+<context>
+    <name>OtherSubject</name>
+    <message>
+        <source>Your own fields and units</source>
+        <translation>필드와 단위를 직접 지정</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>사용자 지정</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
     </message>
 </context>
 <context>
@@ -3609,18 +3989,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Cost</source>
         <translation>비용</translation>
     </message>
-    <message>
-        <source>Budgets by Label</source>
-        <translation>라벨별 예산</translation>
-    </message>
-    <message>
-        <source>Spending</source>
-        <translation>지출</translation>
-    </message>
-    <message>
-        <source>Budget</source>
-        <translation>예산</translation>
-    </message>
 </context>
 <context>
     <name>RoleDetector</name>
@@ -3809,10 +4177,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The tracker “%1” already has many values of “%2”.</source>
         <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
-    </message>
-    <message>
-        <source>Two nights begin on %1, so that day shows their sum. If the file has the times of waking, choose that column for the date.</source>
-        <translation>%1에 두 번의 밤잠이 시작되므로 그날에는 합계가 표시됩니다. 파일에 기상 시각이 있으면 그 열을 날짜로 선택하십시오.</translation>
     </message>
 </context>
 <context>
@@ -4143,50 +4507,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>이름이 너무 깁니다. %1자 이하로 줄이세요.</translation>
     </message>
     <message>
-        <source>“%1” does not name one currency. Enter its three-letter code, such as EUR or USD.</source>
-        <translation>“%1”만으로는 통화를 알 수 없습니다. EUR, USD처럼 세 글자 코드를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
-        <translation>“%1”은(는) 키로 읽을 수 없습니다. 175 cm 또는 5&apos;9&quot;처럼 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Height</source>
-        <translation>키</translation>
-    </message>
-    <message>
-        <source>BMI</source>
-        <translation>BMI</translation>
-    </message>
-    <message>
-        <source>A habit needs a goal. Enter a number, such as 1.</source>
-        <translation>습관에는 목표가 필요합니다. 1처럼 숫자를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>A night has at most 24 hours. Enter hours and minutes, such as 7:30.</source>
-        <translation>하루 수면은 24시간을 넘을 수 없습니다. 7:30처럼 시간과 분을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a range. Enter the lowest and the highest value, with a dash between them.</source>
-        <translation>“%1”은(는) 범위가 아닙니다. 최솟값과 최댓값을 대시로 이어서 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a pair of limits. Enter the systolic limit, a slash and the lower diastolic limit.</source>
-        <translation>“%1”은(는) 상한값 쌍이 아닙니다. 수축기 상한, 슬래시, 그보다 낮은 이완기 상한을 차례로 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Select at least one day.</source>
-        <translation>요일을 하나 이상 선택하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a date up to today. Enter a date, such as %2.</source>
-        <translation>“%1”은(는) 오늘까지의 날짜가 아닙니다. %2처럼 날짜를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
-        <translation>“%1”은(는) 복용량이 아닙니다. 50 mg, 2 방울처럼 숫자와 단위를 입력하세요.</translation>
-    </message>
-    <message>
         <source>“%1” is not a time. Enter times such as %2.</source>
         <translation>“%1”은(는) 시각이 아닙니다. %2처럼 입력하세요.</translation>
     </message>
@@ -4195,111 +4515,74 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>시각은 %1개까지 입력할 수 있습니다.</translation>
     </message>
     <message>
-        <source>“%1” is not a day of the month. Enter a number from 1 to 31.</source>
-        <translation>“%1”은(는) 올바른 날이 아닙니다. 1부터 31까지의 숫자를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>This meter does not count a volume. Leave this answer empty.</source>
-        <translation>이 계량기는 부피를 재지 않습니다. 이 칸은 비워 두세요.</translation>
-    </message>
-    <message>
-        <source>Enter the price as a number, such as %1.</source>
-        <translation>요금을 %1처럼 숫자로 입력하세요.</translation>
-    </message>
-    <message>
         <source>“%1” can mean %2 or %3. Enter one of them.</source>
         <translation>“%1”은(는) %2 또는 %3일 수 있습니다. 둘 중 하나를 입력하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>SetupQuestions</name>
-    <message>
-        <source>Name of the drug</source>
-        <translation>약 이름</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>이름</translation>
     </message>
     <message>
         <source>Unit</source>
         <translation>단위</translation>
     </message>
     <message>
-        <source>Currency</source>
-        <translation>통화</translation>
+        <source>Name</source>
+        <translation>이름</translation>
     </message>
     <message>
-        <source>Height, for the BMI</source>
-        <translation>키(BMI 계산용)</translation>
+        <source>Remind me at</source>
+        <translation>알림 시각</translation>
+    </message>
+</context>
+<context>
+    <name>SleepSubject</name>
+    <message>
+        <source>Duration</source>
+        <translation>시간</translation>
     </message>
     <message>
-        <source>Goal</source>
-        <translation>목표</translation>
+        <source>Hours per night</source>
+        <translation>하룻밤 수면 시간</translation>
+    </message>
+    <message>
+        <source>Sleep</source>
+        <translation>수면</translation>
     </message>
     <message>
         <source>Goal per night</source>
         <translation>하룻밤 목표</translation>
     </message>
     <message>
-        <source>Goal per day</source>
-        <translation>하루 목표</translation>
+        <source>Today</source>
+        <translation>오늘</translation>
     </message>
     <message>
-        <source>Your upper limits</source>
-        <translation>나의 상한값</translation>
+        <source>Last night</source>
+        <translation>지난밤</translation>
     </message>
     <message>
-        <source>Systolic/diastolic</source>
-        <translation>수축기/이완기</translation>
+        <source>A night has at most 24 hours. Enter hours and minutes, such as 7:30.</source>
+        <translation>하루 수면은 24시간을 넘을 수 없습니다. 7:30처럼 시간과 분을 입력하세요.</translation>
     </message>
     <message>
-        <source>Your range</source>
-        <translation>나의 범위</translation>
+        <source>Two nights begin on %1, so that day shows their sum. If the file has the times of waking, choose that column for the date.</source>
+        <translation>%1에 두 번의 밤잠이 시작되므로 그날에는 합계가 표시됩니다. 파일에 기상 시각이 있으면 그 열을 날짜로 선택하십시오.</translation>
+    </message>
+</context>
+<context>
+    <name>Subject</name>
+    <message>
+        <source>Health</source>
+        <translation>건강</translation>
     </message>
     <message>
-        <source>Lowest-highest</source>
-        <translation>최솟값-최댓값</translation>
+        <source>Daily Life</source>
+        <translation>일상</translation>
     </message>
     <message>
-        <source>Days</source>
-        <translation>날짜별 기록</translation>
+        <source>Money and Home</source>
+        <translation>돈과 살림</translation>
     </message>
     <message>
-        <source>Without it since</source>
-        <translation>참기 시작한 날</translation>
-    </message>
-    <message>
-        <source>Dose</source>
-        <translation>복용량</translation>
-    </message>
-    <message>
-        <source>Budget per month</source>
-        <translation>월 예산</translation>
-    </message>
-    <message>
-        <source>Day on which your month starts</source>
-        <translation>한 달이 시작되는 날</translation>
-    </message>
-    <message>
-        <source>kWh per %1, if billed in kWh</source>
-        <translation>%1당 kWh(kWh로 청구되는 경우)</translation>
-    </message>
-    <message>
-        <source>Units</source>
-        <translation>단위</translation>
-    </message>
-    <message>
-        <source>Remind me at</source>
-        <translation>알림 시각</translation>
-    </message>
-    <message>
-        <source>Price per %1</source>
-        <translation>%1당 요금</translation>
-    </message>
-    <message>
-        <source>Dose times</source>
-        <translation>복용 시각</translation>
+        <source>Anything Else</source>
+        <translation>그 밖의 것</translation>
     </message>
 </context>
 <context>
@@ -4995,38 +5278,30 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
-    <name>TrackerTemplates</name>
+    <name>UtilitySubject</name>
+    <message>
+        <source>Meter readings and cost</source>
+        <translation>검침값과 요금</translation>
+    </message>
     <message>
         <source>Reading</source>
         <translation>지침</translation>
     </message>
     <message>
-        <source>Glucose</source>
-        <translation>혈당</translation>
+        <source>kWh per %1, if billed in kWh</source>
+        <translation>%1당 kWh(kWh로 청구되는 경우)</translation>
     </message>
     <message>
-        <source>Weight</source>
-        <translation>체중</translation>
+        <source>Price per %1</source>
+        <translation>%1당 요금</translation>
     </message>
     <message>
-        <source>Blood Pressure</source>
-        <translation>혈압</translation>
+        <source>This meter does not count a volume. Leave this answer empty.</source>
+        <translation>이 계량기는 부피를 재지 않습니다. 이 칸은 비워 두세요.</translation>
     </message>
     <message>
-        <source>Systolic</source>
-        <translation>수축기</translation>
-    </message>
-    <message>
-        <source>Diastolic</source>
-        <translation>이완기</translation>
-    </message>
-    <message>
-        <source>Pulse</source>
-        <translation>맥박</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>금액</translation>
+        <source>Enter the price as a number, such as %1.</source>
+        <translation>요금을 %1처럼 숫자로 입력하세요.</translation>
     </message>
     <message>
         <source>Electricity</source>
@@ -5039,198 +5314,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Water</source>
         <translation>수도</translation>
-    </message>
-    <message>
-        <source>Sleep</source>
-        <translation>수면</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>Habit</source>
-        <translation>습관</translation>
-    </message>
-    <message>
-        <source>Count</source>
-        <translation>횟수</translation>
-    </message>
-    <message>
-        <source>Your own fields and units</source>
-        <translation>필드와 단위를 직접 지정</translation>
-    </message>
-    <message>
-        <source>Custom</source>
-        <translation>사용자 지정</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Car</source>
-        <translation>자동차</translation>
-    </message>
-    <message>
-        <source>Fuel</source>
-        <translation>주유량</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>비용</translation>
-    </message>
-    <message>
-        <source>Economy</source>
-        <translation>연비</translation>
-    </message>
-    <message>
-        <source>Mood</source>
-        <translation>기분</translation>
-    </message>
-    <message>
-        <source>Awful</source>
-        <translation>매우 나쁨</translation>
-    </message>
-    <message>
-        <source>Bad</source>
-        <translation>나쁨</translation>
-    </message>
-    <message>
-        <source>Okay</source>
-        <translation>보통</translation>
-    </message>
-    <message>
-        <source>Good</source>
-        <translation>좋음</translation>
-    </message>
-    <message>
-        <source>Great</source>
-        <translation>매우 좋음</translation>
-    </message>
-    <message>
-        <source>Journal</source>
-        <translation>일기</translation>
-    </message>
-    <message>
-        <source>Income</source>
-        <translation>수입</translation>
-    </message>
-    <message>
-        <source>A rating and a note</source>
-        <translation>평점과 메모</translation>
-    </message>
-    <message>
-        <source>Medication</source>
-        <translation>복약</translation>
-    </message>
-    <message>
-        <source>Notes by day</source>
-        <translation>날짜별 메모</translation>
-    </message>
-    <message>
-        <source>Anything Else</source>
-        <translation>그 밖의 것</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <translation>건강</translation>
-    </message>
-    <message>
-        <source>Trend, goal and BMI</source>
-        <translation>추세, 목표, BMI</translation>
-    </message>
-    <message>
-        <source>Readings and averages</source>
-        <translation>측정값과 평균</translation>
-    </message>
-    <message>
-        <source>Fasting and after meals</source>
-        <translation>공복과 식후</translation>
-    </message>
-    <message>
-        <source>Hours per night</source>
-        <translation>하룻밤 수면 시간</translation>
-    </message>
-    <message>
-        <source>The doses of one drug</source>
-        <translation>한 가지 약의 복용</translation>
-    </message>
-    <message>
-        <source>Dose</source>
-        <translation>복용량</translation>
-    </message>
-    <message>
-        <source>Daily Life</source>
-        <translation>일상</translation>
-    </message>
-    <message>
-        <source>Check off each day</source>
-        <translation>매일 체크</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>완료</translation>
-    </message>
-    <message>
-        <source>Daily Count</source>
-        <translation>하루 횟수</translation>
-    </message>
-    <message>
-        <source>Such as glasses of water</source>
-        <translation>예: 물 마신 잔 수</translation>
-    </message>
-    <message>
-        <source>Habit to Avoid</source>
-        <translation>끊을 습관</translation>
-    </message>
-    <message>
-        <source>Count the days without it</source>
-        <translation>참은 날 세기</translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation>횟수</translation>
-    </message>
-    <message>
-        <source>Money and Home</source>
-        <translation>돈과 살림</translation>
-    </message>
-    <message>
-        <source>Money</source>
-        <translation>가계부</translation>
-    </message>
-    <message>
-        <source>Spending and budget</source>
-        <translation>지출과 예산</translation>
-    </message>
-    <message>
-        <source>Meter readings and cost</source>
-        <translation>검침값과 요금</translation>
-    </message>
-    <message>
-        <source>Fill-ups and fuel economy</source>
-        <translation>주유와 연비</translation>
-    </message>
-    <message>
-        <source>Odometer</source>
-        <translation>주행 거리계</translation>
-    </message>
-    <message>
-        <source>Not full</source>
-        <translation>부분 주유</translation>
-    </message>
-    <message>
-        <source>Missed one</source>
-        <translation>이전 주유 누락</translation>
-    </message>
-    <message>
-        <source>Fasting</source>
-        <translation>공복</translation>
-    </message>
-    <message>
-        <source>After Meal</source>
-        <translation>식후</translation>
     </message>
 </context>
 <context>
@@ -5280,6 +5363,45 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The file %1 is damaged or is not a Daybook database, and was not modified. Recover it with the version that wrote it, or move it away and restore a backup or snapshot.</source>
         <translation>%1 파일이 손상되었거나 Daybook 데이터베이스가 아니며 변경되지 않았습니다. 파일을 만든 버전으로 복구하거나, 다른 곳으로 옮긴 후 백업이나 스냅샷을 복원하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>WeightSubject</name>
+    <message>
+        <source>Trend, goal and BMI</source>
+        <translation>추세, 목표, BMI</translation>
+    </message>
+    <message>
+        <source>Weight</source>
+        <translation>체중</translation>
+    </message>
+    <message>
+        <source>Height, for the BMI</source>
+        <translation>키(BMI 계산용)</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>at the latest reading</source>
+        <translation>최근 측정 기준</translation>
+    </message>
+    <message>
+        <source>%1 in a week</source>
+        <translation>일주일 동안 %1</translation>
+    </message>
+    <message>
+        <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
+        <translation>“%1”은(는) 키로 읽을 수 없습니다. 175 cm 또는 5&apos;9&quot;처럼 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Height</source>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>BMI</source>
+        <translation>BMI</translation>
     </message>
 </context>
 <context>
@@ -7030,14 +7152,6 @@ If you have moved the database, quit and put it back in this folder:
         <translation>%1 · 아직 기록 없음</translation>
     </message>
     <message>
-        <source>%1 · last dose %2</source>
-        <translation>%1 · 마지막 복용 %2</translation>
-    </message>
-    <message>
-        <source>%1 · last entry %2</source>
-        <translation>%1 · 마지막 기록 %2</translation>
-    </message>
-    <message>
         <source>Done</source>
         <translation>완료</translation>
     </message>
@@ -7417,14 +7531,6 @@ Write above and press Ctrl+Enter.</source>
         <translation>새 계량기의 첫 지침을 입력하세요.</translation>
     </message>
     <message>
-        <source>You did not fill the tank completely. This fuel counts toward the economy at the next full tank.</source>
-        <translation>연료를 가득 채우지 않았습니다. 이번 주유량은 다음에 가득 채울 때 연비에 반영됩니다.</translation>
-    </message>
-    <message>
-        <source>The previous fill-up has no entry, so no economy is calculated for the distance up to this one.</source>
-        <translation>직전 주유의 기록이 없으므로 이번 주유까지의 거리는 연비 계산에서 제외됩니다.</translation>
-    </message>
-    <message>
         <source>Spending or income</source>
         <translation>지출 또는 수입</translation>
     </message>
@@ -7447,30 +7553,6 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>The entry is empty. Write something first.</source>
         <translation>기록이 비어 있습니다. 먼저 내용을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Did you take the dose of %1, or is this only a note?</source>
-        <translation>%1만큼 복용했습니까, 아니면 메모만 남기시겠습니까?</translation>
-    </message>
-    <message>
-        <source>Do you want to save the default value, %1, with this note?</source>
-        <translation>이 메모와 함께 기본값 %1을(를) 저장하시겠습니까?</translation>
-    </message>
-    <message>
-        <source>Save With Dose</source>
-        <translation>복용과 함께 저장</translation>
-    </message>
-    <message>
-        <source>Save With Value</source>
-        <translation>값과 함께 저장</translation>
-    </message>
-    <message>
-        <source>Save Note Only</source>
-        <translation>메모만 저장</translation>
-    </message>
-    <message>
-        <source>Save Without Value</source>
-        <translation>값 없이 저장</translation>
     </message>
 </context>
 <context>
@@ -7982,6 +8064,14 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>&amp;Skip This Day</source>
         <translation>이날 건너뛰기(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Click a day on which you did not avoid it</source>
+        <translation>참지 못한 날을 클릭하세요</translation>
+    </message>
+    <message>
+        <source>Click a day to check it, or right-click to skip it</source>
+        <translation>날짜를 클릭하여 체크하거나 오른쪽 클릭하여 건너뜁니다</translation>
     </message>
 </context>
 <context>
@@ -11198,24 +11288,12 @@ Select a single entry to see its sync details.</source>
         <source>Label</source>
         <translation>라벨</translation>
     </message>
-    <message>
-        <source>Add Dose</source>
-        <translation>복용 추가</translation>
-    </message>
 </context>
 <context>
     <name>daybook::TrackerChart</name>
     <message>
         <source>Show or hide this field in the chart</source>
         <translation>차트에서 이 필드 표시 또는 숨기기</translation>
-    </message>
-    <message>
-        <source>Click a day to check it, or right-click to skip it</source>
-        <translation>날짜를 클릭하여 체크하거나 오른쪽 클릭하여 건너뜁니다</translation>
-    </message>
-    <message>
-        <source>Click a day on which you did not avoid it</source>
-        <translation>참지 못한 날을 클릭하세요</translation>
     </message>
     <message>
         <source>Budgets…</source>
