@@ -51,19 +51,19 @@ add_library(daybook_ui STATIC ${subject_sources}
   editor/unitinput.cpp editor/unitinput.h
   editor/valueedit.cpp editor/valueedit.h
   editor/valueinput.cpp editor/valueinput.h
-  entries/cells/columnlayout.cpp entries/cells/columnlayout.h
-  entries/cells/entrydelegate.cpp entries/cells/entrydelegate.h
-  entries/cells/syncbadgeproxymodel.cpp entries/cells/syncbadgeproxymodel.h
+  entries/columnlayout.cpp entries/columnlayout.h
   entries/daygriddialog.cpp entries/daygriddialog.h
   entries/deletedentrymodel.cpp entries/deletedentrymodel.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
+  entries/entrydelegate.cpp entries/entrydelegate.h
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
   entries/recentlydeleteddialog.cpp entries/recentlydeleteddialog.h
   entries/roweditor.cpp entries/roweditor.h
   entries/searchfield.cpp entries/searchfield.h
   entries/selectionsummary.cpp entries/selectionsummary.h
+  entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
   entries/unsyncedrecordlist.cpp entries/unsyncedrecordlist.h
   help/aboutdialog.cpp help/aboutdialog.h
   help/userguidewindow.cpp help/userguidewindow.h

@@ -4,7 +4,7 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/testentries.h"
 #include "ui/conflict/conflictdialog.h"
-#include "ui/entries/cells/entrydelegate.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"

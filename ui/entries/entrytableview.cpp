@@ -1,10 +1,11 @@
 #include "ui/entries/entrytableview.h"
 
-#include "ui/entries/cells/columnlayout.h"
-#include "ui/entries/cells/entrydelegate.h"
-#include "ui/entries/cells/syncbadgeproxymodel.h"
+#include "ui/entries/columnlayout.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/roweditor.h"
+#include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/subjects/journal/journaldelegate.h"
+#include "ui/widgets/painting.h"
 
 #include <QEvent>
 #include <QHeaderView>
@@ -69,7 +70,7 @@ protected:
         painter->fillRect(rect.left(), rect.bottom(), rect.width(), 1, palette().mid());
         const auto alignment =
             model()->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).value<Qt::Alignment>();
-        const int padding = EntryDelegate::padding(fontMetrics());
+        const int padding = cellPadding(fontMetrics());
         const QRect textRect = rect.adjusted(padding, 0, -padding, 0);
         QString arrow;
         if (column == sortIndicatorSection())
@@ -362,7 +363,7 @@ QString EntryTableView::clickableLabelAt(const QMouseEvent &event) const
     if (!m_areLabelsClickable || event.modifiers() != Qt::NoModifier ||
         index.column() != EntryTableModel::FirstExtraColumn)
         return {};
-    const int padding = EntryDelegate::padding(fontMetrics());
+    const int padding = cellPadding(fontMetrics());
     const QRect textRect =
         QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter,
                             fontMetrics().size(Qt::TextSingleLine, index.data().toString()),

@@ -2,7 +2,7 @@
 
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/editor/entryform.h"
-#include "ui/entries/cells/columnlayout.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/unsyncedrecordlist.h"

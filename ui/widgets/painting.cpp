@@ -1,5 +1,7 @@
 #include "ui/widgets/painting.h"
 
+#include <QAbstractItemView>
+#include <QApplication>
 #include <QPainter>
 
 #include <algorithm>
@@ -45,6 +47,31 @@ void drawSparkline(QPainter &painter, const QRectF &rect, const QList<double> &v
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(QPen(color, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPolyline(line);
+}
+
+int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() * 2 / 3; }
+
+int cellPadding(const QFontMetrics &metrics)
+{
+    return cellMargin(metrics) + QApplication::style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
+}
+
+void drawCellBackground(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    // Only tint a selected row, so that target marks and sync badges keep their colors.
+    painter->fillRect(option.rect, option.palette.base());
+    QColor tint = option.palette.color(QPalette::Active, QPalette::Highlight);
+    tint.setAlpha(option.state.testFlag(QStyle::State_Selected) ? 48 : 0);
+    painter->fillRect(option.rect, tint);
+    QColor lineColor = option.palette.color(QPalette::Text);
+    lineColor.setAlpha(18);
+    painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);
+    const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
+    if (view && view->hasFocus() && view->currentIndex().row() == index.row()) {
+        painter->setPen(option.palette.color(QPalette::Highlight));
+        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
+        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
+    }
 }
 
 } // namespace daybook

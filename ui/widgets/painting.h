@@ -6,8 +6,11 @@
 #include <QFont>
 #include <QList>
 
+class QFontMetrics;
+class QModelIndex;
 class QPainter;
 class QRectF;
+class QStyleOptionViewItem;
 
 namespace daybook {
 
@@ -22,5 +25,12 @@ void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bo
 
 /// Draws \p values as a line that fills \p rect. Draws nothing for fewer than two values.
 void drawSparkline(QPainter &painter, const QRectF &rect, const QList<double> &values, const QColor &color);
+
+/// Returns the horizontal margin that a cell of an entry adds to the margin of the style.
+int cellMargin(const QFontMetrics &metrics);
+/// Returns the distance in pixels between the text and either side of a cell.
+int cellPadding(const QFontMetrics &metrics);
+/// Draws the selection, the separator and the focus indicator of a cell.
+void drawCellBackground(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index);
 
 } // namespace daybook

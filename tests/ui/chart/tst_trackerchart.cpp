@@ -6,8 +6,9 @@
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
-#include "ui/entries/cells/entrydelegate.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/searchfield.h"
+#include "ui/widgets/painting.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -233,7 +234,7 @@ private Q_SLOTS:
 
         EntryTableView &table = fixture.table();
         const QRect cell = table.visualRect(table.model()->index(1, EntryTableModel::FirstExtraColumn));
-        const QPoint text(cell.left() + EntryDelegate::padding(table.fontMetrics()) + 3, cell.center().y());
+        const QPoint text(cell.left() + cellPadding(table.fontMetrics()) + 3, cell.center().y());
         QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, {cell.right() - 2, text.y()});
         QTest::mouseClick(table.viewport(), Qt::LeftButton, Qt::ControlModifier, text);
         QVERIFY(!page.labelFilter());

@@ -9,10 +9,10 @@
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
-#include "ui/entries/cells/columnlayout.h"
-#include "ui/entries/cells/syncbadgeproxymodel.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/entries/roweditor.h"
 #include "ui/entries/selectionsummary.h"
+#include "ui/entries/syncbadgeproxymodel.h"
 
 #include <QAccessible>
 #include <QHeaderView>

@@ -2,7 +2,7 @@
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
-#include "ui/entries/cells/columnlayout.h"
+#include "ui/entries/columnlayout.h"
 #include "ui/mainwindow/desktopintegration.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/mainwindow/syncstatusbar.h"

@@ -1,7 +1,6 @@
 #include "ui/subjects/journal/journaldelegate.h"
 
 #include "models/items/entrytablemodel.h"
-#include "ui/entries/cells/entrydelegate.h"
 #include "ui/widgets/painting.h"
 
 #include <QPainter>
@@ -51,7 +50,7 @@ void JournalDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
 {
     painter->save();
     painter->setClipRect(option.rect, Qt::IntersectClip); // The view may not have fitted the row yet.
-    EntryDelegate::paintBackground(painter, option, index);
+    drawCellBackground(painter, option, index);
     const Parts parts = layOut(option, index);
     const auto drawLine = [&](const QString &text, const QRect &rect, const QFont &font,
                               QPalette::ColorRole role) {
@@ -79,7 +78,7 @@ JournalDelegate::Parts JournalDelegate::layOut(const QStyleOptionViewItem &optio
 {
     constexpr int maxLineCharacters = 100; // Longer lines are hard to read.
     const int lineHeight = option.fontMetrics.height();
-    const int padding = EntryDelegate::padding(option.fontMetrics);
+    const int padding = cellPadding(option.fontMetrics);
     const int width = std::clamp(option.rect.width() - 2 * padding, 1,
                                  option.fontMetrics.averageCharWidth() * maxLineCharacters);
     const int margin = lineHeight * 2 / 3;

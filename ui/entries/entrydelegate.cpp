@@ -1,12 +1,12 @@
-#include "ui/entries/cells/entrydelegate.h"
+#include "ui/entries/entrydelegate.h"
 
 #include "sync/internal/widgets/themedicon.h"
-#include "ui/entries/cells/columnlayout.h"
-#include "ui/entries/cells/syncbadgeproxymodel.h"
+#include "ui/entries/columnlayout.h"
+#include "ui/entries/syncbadgeproxymodel.h"
+#include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadge>
 
-#include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
 
@@ -14,19 +14,10 @@ namespace daybook {
 
 namespace {
 
-/// Returns the horizontal margin that the delegate adds to the margin of the style.
-int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() * 2 / 3; }
-
 bool isDoubtful(const QModelIndex &index)
 {
     return index.data(EntryTableModel::SuspectRole).toBool() ||
            index.data(EntryTableModel::UnlikelyRole).toBool();
-}
-
-bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
-{
-    const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
-    return view && view->hasFocus() && view->currentIndex().row() == index.row();
 }
 
 } // namespace
@@ -35,11 +26,6 @@ EntryDelegate::EntryDelegate(const ColumnLayout &columnLayout, QObject *parent)
     : SyncBadgeDelegate(parent),
       m_columnLayout(columnLayout)
 {
-}
-
-int EntryDelegate::padding(const QFontMetrics &metrics)
-{
-    return cellMargin(metrics) + QApplication::style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
 }
 
 QString EntryDelegate::cellText(const QModelIndex &index)
@@ -117,35 +103,17 @@ const QTextLayout &EntryDelegate::textLayout(const QStyleOptionViewItem &option,
 /// Paints one line of text. QStyle would lay it out several times, which makes scrolling miss frames.
 void EntryDelegate::paintText(QPainter &painter, const QStyleOptionViewItem &option) const
 {
-    const int margin = padding(option.fontMetrics) - cellMargin(option.fontMetrics);
+    const int margin = cellPadding(option.fontMetrics) - cellMargin(option.fontMetrics);
     const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
     const QTextLine line = textLayout(option, area.width()).lineAt(0);
     painter.setPen(option.palette.color(QPalette::Text));
     line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
 }
 
-void EntryDelegate::paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
-                                    const QModelIndex &index)
-{
-    // Only tint a selected row, so that target marks and sync badges keep their colors.
-    painter->fillRect(option.rect, option.palette.base());
-    QColor tint = option.palette.color(QPalette::Active, QPalette::Highlight);
-    tint.setAlpha(option.state.testFlag(QStyle::State_Selected) ? 48 : 0);
-    painter->fillRect(option.rect, tint);
-    QColor lineColor = option.palette.color(QPalette::Text);
-    lineColor.setAlpha(18);
-    painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);
-    if (isFocusedRow(option, index)) {
-        painter->setPen(option.palette.color(QPalette::Highlight));
-        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
-        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
-    }
-}
-
 void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
 {
-    paintBackground(painter, option, index);
+    drawCellBackground(painter, option, index);
     QStyleOptionViewItem contentOption = option;
     contentOption.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver);
     const int margin = cellMargin(option.fontMetrics);

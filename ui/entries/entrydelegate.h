@@ -20,15 +20,10 @@ public:
     /// \p columnLayout must exist whenever the delegate paints.
     EntryDelegate(const ColumnLayout &columnLayout, QObject *parent);
 
-    /// Returns the distance in pixels between the text and either side of a cell.
-    static int padding(const QFontMetrics &metrics);
     /// Returns the text of \p index, with a symbol if its value is outside the target.
     static QString cellText(const QModelIndex &index);
     /// Returns the width in pixels of the decimal point and the fraction digits of \p number.
     static int fractionWidth(const QString &number, const QFontMetrics &metrics);
-    /// Paints the selection, the separator and the focus indicator of a cell.
-    static void paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
-                                const QModelIndex &index);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;

@@ -1,8 +1,9 @@
-#include "ui/entries/cells/columnlayout.h"
+#include "ui/entries/columnlayout.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "ui/entries/cells/entrydelegate.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/entrytableview.h"
+#include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadge>
 
@@ -235,7 +236,7 @@ void ColumnLayout::updateWidths()
     m_userWidths.remove(Column::Note);
     m_header->setSectionResizeMode(Column::Note, QHeaderView::Fixed);
     const int digitWidth = m_table->fontMetrics().horizontalAdvance(u'0');
-    const int padding = 2 * EntryDelegate::padding(m_table->fontMetrics());
+    const int padding = 2 * cellPadding(m_table->fontMetrics());
     QMap<int, int> widths;
     int spare = m_table->viewport()->width();
     for (const int column : visualOrder()) {
@@ -285,7 +286,7 @@ int ColumnLayout::preferredWidth(int column) const
 {
     const QFontMetrics metrics = m_table->fontMetrics();
     const int digitWidth = metrics.horizontalAdvance(u'0');
-    const int margins = 2 * EntryDelegate::padding(metrics) + digitWidth;
+    const int margins = 2 * cellPadding(metrics) + digitWidth;
     const QDate sampleDate(2028, 9, 27);
     int typical = 6 * digitWidth;
     if (column == Column::Badge)

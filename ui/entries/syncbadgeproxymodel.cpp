@@ -1,4 +1,4 @@
-#include "ui/entries/cells/syncbadgeproxymodel.h"
+#include "ui/entries/syncbadgeproxymodel.h"
 
 #include <DaybookSync/SyncBadge>
 
