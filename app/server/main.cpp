@@ -49,6 +49,20 @@ int fail(ExitCode status, const Error &error)
     return status;
 }
 
+/// Prints the result of a command, and returns Success.
+ExitCode printLines(const QStringList &lines)
+{
+    for (const QString &line : lines)
+        std::puts(qPrintable(line));
+    return Success;
+}
+
+void printProgress(const QString &line)
+{
+    std::puts(qPrintable(line));
+    std::fflush(stdout);
+}
+
 Error withDatabaseName(const Error &error, const QString &location)
 {
     return {error.kind, error.detail + u" (Database: %1. Use --database to select another.)"_s.arg(
@@ -206,86 +220,71 @@ QString completeLink(Invitation invitation, const Invitation &server)
 }
 
 /// Runs `invite` or `link`.
-int printLink(const ServerOptions &options, const Clock &clock)
+Result<ExitCode> printLink(const ServerOptions &options, const Clock &clock)
 {
-    const auto server = serverLink(options, options.http.port);
-    if (!server)
-        return fail(GeneralFailure, server.error());
-    Result<Invitation> invitation = *server;
+    TRY_ASSIGN(const Invitation server, serverLink(options, options.http.port));
+    Invitation invitation = server;
     if (options.command == ServerOptions::Command::Invite) {
-        const auto service = openService(options, clock);
-        invitation = service ? (*service)->accounts().invite(options.invitationLifetime, options.username)
-                             : service.error();
+        TRY_ASSIGN(const auto service, openService(options, clock));
+        TRY_ASSIGN(invitation, service->accounts().invite(options.invitationLifetime, options.username));
     }
-    if (!invitation)
-        return fail(GeneralFailure, invitation.error());
-    std::puts(qPrintable(completeLink(*invitation, *server)));
-    printAddressNote(*server, options, stderr);
+    std::puts(qPrintable(completeLink(invitation, server)));
+    printAddressNote(server, options, stderr);
     return Success;
 }
 
-int serve(const ServerOptions &options, const Clock &clock)
+Result<ExitCode> serve(const ServerOptions &options, const Clock &clock)
 {
     installJsonLogger(options.logLevel);
     const sigset_t terminationSignals = blockTerminationSignals();
     const sigset_t handledSignals = blockReloadSignal(terminationSignals);
     raiseFileDescriptorLimit();
     TimerThread watchdog; // Outlives the service.
-    const auto service = openServiceOrExit(options, clock, terminationSignals);
-    if (!service)
-        return fail(GeneralFailure, service.error());
+    TRY_ASSIGN(const auto service, openServiceOrExit(options, clock, terminationSignals));
     // The service connects on demand. This connection keeps SQLite's file locks, which `restore` checks.
     const QString &location = options.service.databaseLocation;
     const auto lockHolder = isPostgres(location) ? std::unique_ptr<Database>() : Database::open(location);
     if (!lockHolder)
-        return fail(GeneralFailure, withDatabaseName(lockHolder.error(), location));
+        return withDatabaseName(lockHolder.error(), location);
 
-    if (const auto created = options.isHome ? createHomeCertificate(options.http.tlsKey) : Result<void>();
-        !created)
-        return fail(GeneralFailure, created.error());
+    if (options.isHome)
+        TRY(createHomeCertificate(options.http.tlsKey));
 
-    Metrics &metrics = (*service)->metrics();
+    Metrics &metrics = service->metrics();
     const auto handle = [&](const ServerRequest &request, ResponseCallback respond) {
-        (*service)->handle(request,
-                           withAccessLog(options.service.schema, request, metrics, std::move(respond)));
+        service->handle(request, withAccessLog(options.service.schema, request, metrics, std::move(respond)));
     };
-    const auto server = HttpServer::listen(withMonitoring(options.http, metrics), handle);
-    if (!server)
-        return fail(GeneralFailure, server.error());
+    TRY_ASSIGN(const auto server, HttpServer::listen(withMonitoring(options.http, metrics), handle));
     // This listener stays open while the main listener drains, so that /readyz can report the shutdown.
-    const auto adminServer = listenForAdmin(options, **service);
-    if (!adminServer)
-        return fail(GeneralFailure, adminServer.error());
-    (*service)->startWebhookDelivery();
-    const auto invitation = (*service)->accounts().inviteFirstAccount(options.invitationLifetime);
+    TRY_ASSIGN(const auto adminServer, listenForAdmin(options, *service));
+    service->startWebhookDelivery();
+    const auto invitation = service->accounts().inviteFirstAccount(options.invitationLifetime);
     if (!invitation)
         qCWarning(lcServer, "Cannot check for a first account. %s",
                   qUtf8Printable(invitation.error().detail));
-    std::printf("listening on %s\n", qPrintable((*server)->url()));
-    if (*adminServer)
-        std::printf("serving metrics on %s\n", qPrintable((*adminServer)->url()));
+    std::printf("listening on %s\n", qPrintable(server->url()));
+    if (adminServer)
+        std::printf("serving metrics on %s\n", qPrintable(adminServer->url()));
     DailySnapshots snapshots(options.service, options.snapshots, clock, metrics);
     if (const QString hint = snapshots.restoreHint(); !hint.isEmpty())
         std::puts(qPrintable(hint));
-    const auto link = serverLink(options, QUrl((*server)->url()).port());
-    if (!link)
-        return fail(GeneralFailure, link.error());
+    TRY_ASSIGN(const auto link, serverLink(options, QUrl(server->url()).port()));
     const bool needsAccount = invitation && *invitation;
     if (options.isHome && !needsAccount)
         std::printf("If the address has changed, paste this link into Account > Change Server Address:\n%s\n",
-                    qPrintable(link->link()));
+                    qPrintable(link.link()));
     if (needsAccount)
         std::printf("To create the first account, paste this link into Account > Sign In in Daybook:\n%s\n",
-                    qPrintable(completeLink(**invitation, *link)));
+                    qPrintable(completeLink(**invitation, link)));
     if (options.isHome || needsAccount)
-        printAddressNote(*link, options, stdout);
-    (*service)->resumeRemovals();
+        printAddressNote(link, options, stdout);
+    service->resumeRemovals();
     snapshots.start();
     std::fflush(stdout);
 
     int signal = 0;
     while (sigwait(&handledSignals, &signal) == 0 && signal == SIGHUP) {
-        if (const auto reloaded = (*server)->reloadCertificate(); !reloaded)
+        if (const auto reloaded = server->reloadCertificate(); !reloaded)
             qCWarning(lcServer, "%s The previous certificate stays in use.",
                       qUtf8Printable(reloaded.error().detail));
     }
@@ -294,41 +293,24 @@ int serve(const ServerOptions &options, const Clock &clock)
         qCWarning(lcServer, "The shutdown timed out. Check the database and its disk.");
         std::_Exit(GeneralFailure);
     });
-    (*service)->beginShutdown();
-    (*server)->drain(drainTimeout);
+    service->beginShutdown();
+    server->drain(drainTimeout);
     return Success;
 }
 
-int report(const Result<QStringList> &lines)
+Result<ExitCode> addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
 {
-    if (!lines)
-        return fail(GeneralFailure, lines.error());
-    for (const QString &line : *lines)
-        std::puts(qPrintable(line));
-    return Success;
-}
-
-int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
-{
-    const auto password = readPassword(u"Password: "_s);
-    if (!password)
-        return fail(GeneralFailure, password.error());
+    TRY_ASSIGN(const auto password, readPassword(u"Password: "_s));
     const QString &location = options.service.databaseLocation;
     const bool isNewDatabase = !isPostgres(location) && !QFile::exists(location);
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
+    TRY_ASSIGN(const auto service, openService(options, clock));
     if (options.command == ServerOptions::Command::AddAccount) {
-        if (const auto added = (*service)->addAccount(options.username, *password, options.displayName);
-            !added)
-            return fail(GeneralFailure, added.error());
+        TRY(service->addAccount(options.username, password, options.displayName));
         std::printf("Added the account %s.\n", qPrintable(options.username));
     } else {
-        const auto revocation = (*service)->changePassword(options.username, *password);
-        if (!revocation)
-            return fail(GeneralFailure, revocation.error());
+        TRY_ASSIGN(const auto revocation, service->changePassword(options.username, password));
         std::printf("Changed the password of %s.\n", qPrintable(options.username));
-        report(revocationLines(*revocation));
+        printLines(revocationLines(revocation));
     }
     const QString shownLocation = withoutPassword(location);
     if (isNewDatabase)
@@ -351,120 +333,91 @@ bool confirmRemoval(const QString &username)
     return QString::fromStdString(line).trimmed() == username;
 }
 
-int report(const Result<void> &outcome, const char *successMessage)
+/// Prints \p successMessage, or returns the error of \p outcome.
+Result<ExitCode> report(const Result<void> &outcome, const char *successMessage)
 {
-    if (!outcome)
-        return fail(GeneralFailure, outcome.error());
+    TRY(outcome);
     std::puts(successMessage);
     return Success;
 }
 
-int removeAccount(const ServerOptions &options, const Clock &clock)
+Result<ExitCode> revokeSessions(const ServerOptions &options, AccountService &accounts)
 {
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    if (!options.isConfirmed && !confirmRemoval(options.username))
-        return fail(GeneralFailure,
-                    {ErrorKind::Rejected, u"The username does not match. Nothing was removed."_s});
-    return report((*service)->removeAccount(options.username), "Removed the account.");
-}
-
-int manageAccounts(const ServerOptions &options, const Clock &clock)
-{
-    using enum ServerOptions::Command;
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    AccountService &accounts = (*service)->accounts();
-    if (options.command == SetQuota)
-        return report(accounts.setQuota(options.username, options.quotaBytes), "Set the quota.");
-    if (options.command == DisableAccount)
-        return report(accounts.setDisabled(options.username, true),
-                      "Disabled the account. Its devices keep their unsent changes.");
-    if (options.command == EnableAccount)
-        return report(accounts.setDisabled(options.username, false), "Enabled the account.");
-    if (options.command == ListSessions) {
-        const auto credentials = accounts.credentials(options.username);
-        return credentials ? report(credentialTable(*credentials))
-                           : fail(GeneralFailure, credentials.error());
-    }
-    const auto summaries = accounts.summaries(options.username);
-    if (!summaries)
-        return fail(GeneralFailure, summaries.error());
-    return report(accountTable(*summaries));
-}
-
-int revokeSessions(const ServerOptions &options, const Clock &clock)
-{
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    AccountService &accounts = (*service)->accounts();
     if (!options.sessionId.isEmpty()) {
-        const auto revocation = accounts.revokeCredential(options.sessionId);
-        return revocation ? report(revocationLines(*revocation)) : fail(GeneralFailure, revocation.error());
+        TRY_ASSIGN(const auto revocation, accounts.revokeCredential(options.sessionId));
+        return printLines(revocationLines(revocation));
     }
-    const auto count = accounts.revokeAllCredentials(options.username);
-    if (!count)
-        return fail(GeneralFailure, count.error());
-    std::printf("Revoked %d %s.\n", *count, *count == 1 ? "credential" : "credentials");
+    TRY_ASSIGN(const int count, accounts.revokeAllCredentials(options.username));
+    std::printf("Revoked %d %s.\n", count, count == 1 ? "credential" : "credentials");
     return Success;
 }
 
-int manageWebhooks(const ServerOptions &options, const Clock &clock)
+/// Runs a command that needs only the service. These commands are safe while a server is running.
+Result<ExitCode> administer(const ServerOptions &options, const Clock &clock)
 {
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    if (options.command == ServerOptions::Command::ListWebhooks)
-        return report((*service)->webhookSummaries());
-    if (options.command == ServerOptions::Command::RemoveWebhook)
-        return report((*service)->removeWebhook(options.webhook.toLongLong()), "Removed the webhook.");
-    if (options.command == ServerOptions::Command::ResumeWebhook)
-        return report((*service)->resumeWebhook(options.webhook.toLongLong()), "Resumed the webhook.");
-    const auto secret = (*service)->addWebhook(options.webhook, options.username);
-    return secret ? report(QStringList(*secret)) : fail(GeneralFailure, secret.error());
-}
-
-/// Runs `purge` or `restored`. Both are safe while a server is running.
-int runMaintenance(const ServerOptions &options, const Clock &clock)
-{
-    const auto service = openService(options, clock);
-    if (!service)
-        return fail(GeneralFailure, service.error());
-    if (options.command == ServerOptions::Command::Purge)
+    using enum ServerOptions::Command;
+    TRY_ASSIGN(const auto service, openService(options, clock));
+    AccountService &accounts = service->accounts();
+    switch (options.command) {
+    case RemoveAccount:
+        if (!options.isConfirmed && !confirmRemoval(options.username))
+            return Error{ErrorKind::Rejected, u"The username does not match. Nothing was removed."_s};
+        return report(service->removeAccount(options.username), "Removed the account.");
+    case ListAccounts: {
+        TRY_ASSIGN(const auto summaries, accounts.summaries(options.username));
+        return printLines(accountTable(summaries));
+    }
+    case SetQuota: return report(accounts.setQuota(options.username, options.quotaBytes), "Set the quota.");
+    case DisableAccount:
+        return report(accounts.setDisabled(options.username, true),
+                      "Disabled the account. Its devices keep their unsent changes.");
+    case EnableAccount: return report(accounts.setDisabled(options.username, false), "Enabled the account.");
+    case ListSessions: {
+        TRY_ASSIGN(const auto credentials, accounts.credentials(options.username));
+        return printLines(credentialTable(credentials));
+    }
+    case RevokeSessions: return revokeSessions(options, accounts);
+    case AddWebhook: {
+        TRY_ASSIGN(const QString secret, service->addWebhook(options.webhook, options.username));
+        return printLines({secret});
+    }
+    case ListWebhooks: {
+        TRY_ASSIGN(const QStringList summaries, service->webhookSummaries());
+        return printLines(summaries);
+    }
+    case ResumeWebhook:
+        return report(service->resumeWebhook(options.webhook.toLongLong()), "Resumed the webhook.");
+    case RemoveWebhook:
+        return report(service->removeWebhook(options.webhook.toLongLong()), "Removed the webhook.");
+    case Purge:
         return report(
-            (*service)->purge(PurgeScope::WithOrphanedRows),
+            service->purge(PurgeScope::WithOrphanedRows),
             "Purged the idle sessions, expired responses, idempotency records and rows without an account.");
-    const auto result = recordExternalRestore(**service, options.service);
-    if (!result)
-        return fail(GeneralFailure, result.error());
-    return report(QStringList(u"Recorded the restore. Clients will download all entries again."_s) +
-                  restoreLines(*result));
+    case BeginEpoch: {
+        TRY_ASSIGN(const RestoreReport result, recordExternalRestore(*service, options.service));
+        std::puts("Recorded the restore. Clients will download all entries again.");
+        return printLines(restoreLines(result));
+    }
+    default: return GeneralFailure;
+    }
 }
 
-int distribute(const QString &location)
+Result<ExitCode> distribute(const QString &location)
 {
     const std::jthread watcher = exitOnSignal(blockTerminationSignals(), [] {
         return fail(GeneralFailure,
                     {ErrorKind::Rejected, u"Interrupted. No data was lost. Run the command again."_s});
     });
-    const auto printProgress = [](const QString &line) {
-        std::puts(qPrintable(line));
-        std::fflush(stdout);
-    };
     return report(distributeDatabase(location, printProgress), "The database is distributed.");
 }
 
-int checkDatabase(const ServiceOptions &options)
+Result<ExitCode> checkDatabase(const ServiceOptions &options)
 {
     const QString &location = options.databaseLocation;
     const auto violations = checkIntegrity(location, options.schema);
     if (!violations)
-        return fail(GeneralFailure, withDatabaseName(violations.error(), location));
-    for (const QString &violation : *violations)
-        std::puts(qPrintable(violation));
+        return withDatabaseName(violations.error(), location);
+    printLines(*violations);
     return violations->isEmpty() ? report({}, "No problems were found.") : GeneralFailure;
 }
 
@@ -475,15 +428,11 @@ bool isTerminationPending()
     return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
 }
 
-int copyToTarget(const ServerOptions &options)
+Result<ExitCode> copyToTarget(const ServerOptions &options)
 {
     blockTerminationSignals();
-    const auto print = [](const QString &line) {
-        std::puts(qPrintable(line));
-        std::fflush(stdout);
-    };
     return report(copyServerDatabase(options.service.databaseLocation, options.copyTarget,
-                                     {print, isTerminationPending}),
+                                     {printProgress, isTerminationPending}),
                   "Copied the database. Set \"database\" to the target before you start the server.");
 }
 
@@ -493,27 +442,44 @@ void printWarnings(const QStringList &warnings)
         std::fprintf(stderr, "daybook-server: Warning: %s\n", qPrintable(warning));
 }
 
-int backUp(const ServerOptions &options)
+Result<ExitCode> backUp(const ServerOptions &options)
 {
     blockTerminationSignals(); // Cancel the operation instead, so that the temporary files are removed.
-    const auto result = backUpDatabase(options.service, options.backupPath, isTerminationPending);
-    if (!result)
-        return fail(GeneralFailure, result.error());
-    printWarnings(result->violations);
+    TRY_ASSIGN(const auto result, backUpDatabase(options.service, options.backupPath, isTerminationPending));
+    printWarnings(result.violations);
     const QString database = QDir::cleanPath(options.service.databaseLocation);
-    return report(QStringList(u"Backed up %1 to %2."_s.arg(database, options.backupPath)));
+    return printLines(QStringList(u"Backed up %1 to %2."_s.arg(database, options.backupPath)));
 }
 
-int restore(const ServerOptions &options, const Clock &clock)
+Result<ExitCode> restore(const ServerOptions &options, const Clock &clock)
 {
     blockTerminationSignals();
-    const auto result = restoreDatabase(options.service, options.backupPath, clock, isTerminationPending);
-    if (!result)
-        return fail(GeneralFailure, result.error());
-    printWarnings(result->warnings);
+    TRY_ASSIGN(const auto result,
+               restoreDatabase(options.service, options.backupPath, clock, isTerminationPending));
+    printWarnings(result.warnings);
     const QString database = QDir::cleanPath(options.service.databaseLocation);
-    return report(QStringList(u"Restored %1 from %2."_s.arg(database, options.backupPath)) +
-                  restoreLines(*result));
+    return printLines(QStringList(u"Restored %1 from %2."_s.arg(database, options.backupPath)) +
+                      restoreLines(result));
+}
+
+Result<ExitCode> runCommand(const ServerOptions &options, const Clock &clock)
+{
+    using enum ServerOptions::Command;
+    switch (options.command) {
+    case Serve: return serve(options, clock);
+    case Invite:
+    case PrintLink: return printLink(options, clock);
+    case AddAccount:
+    case ChangePassword: return addAccountOrChangePassword(options, clock);
+    case Check: return checkDatabase(options.service);
+    case Copy: return copyToTarget(options);
+    case BackUp: return backUp(options);
+    case Restore: return restore(options, clock);
+    case Distribute: return distribute(options.service.databaseLocation);
+    case ShowHelp: std::fputs(qPrintable(options.helpText), stdout); return Success;
+    case ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Success;
+    default: return administer(options, clock);
+    }
 }
 
 } // namespace
@@ -527,33 +493,6 @@ int main(int argc, char *argv[])
     if (!options)
         return fail(UsageError,
                     {options.error().kind, options.error().detail + u" Run with --help for usage."_s});
-    const SystemClock clock;
-    switch (options->command) {
-    case ServerOptions::Command::Serve: return serve(*options, clock);
-    case ServerOptions::Command::Invite:
-    case ServerOptions::Command::PrintLink: return printLink(*options, clock);
-    case ServerOptions::Command::AddAccount:
-    case ServerOptions::Command::ChangePassword: return addAccountOrChangePassword(*options, clock);
-    case ServerOptions::Command::RemoveAccount: return removeAccount(*options, clock);
-    case ServerOptions::Command::ListAccounts:
-    case ServerOptions::Command::SetQuota:
-    case ServerOptions::Command::DisableAccount:
-    case ServerOptions::Command::EnableAccount:
-    case ServerOptions::Command::ListSessions: return manageAccounts(*options, clock);
-    case ServerOptions::Command::RevokeSessions: return revokeSessions(*options, clock);
-    case ServerOptions::Command::AddWebhook:
-    case ServerOptions::Command::ListWebhooks:
-    case ServerOptions::Command::ResumeWebhook:
-    case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
-    case ServerOptions::Command::Check: return checkDatabase(options->service);
-    case ServerOptions::Command::Copy: return copyToTarget(*options);
-    case ServerOptions::Command::BackUp: return backUp(*options);
-    case ServerOptions::Command::Restore: return restore(*options, clock);
-    case ServerOptions::Command::Distribute: return distribute(options->service.databaseLocation);
-    case ServerOptions::Command::Purge:
-    case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
-    case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(options->helpText), stdout); return Success;
-    case ServerOptions::Command::ShowVersion: std::puts("daybook-server " DAYBOOK_VERSION); return Success;
-    }
-    return GeneralFailure;
+    const Result<ExitCode> status = runCommand(*options, SystemClock());
+    return status ? *status : fail(GeneralFailure, status.error());
 }
