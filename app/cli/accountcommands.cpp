@@ -27,7 +27,7 @@ Result<T> responseOf(const AccountFuture<T> &request)
     return result;
 }
 
-void printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)
+ExitCode printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)
 {
     QJsonArray array;
     QString text;
@@ -35,7 +35,7 @@ void printCredentials(Console &console, const QString &jsonKey, const QList<Cred
         array.append(toJson(credential));
         text += toLine(credential);
     }
-    console.printResult({{jsonKey, array}}, text);
+    return console.printResult({{jsonKey, array}}, text);
 }
 
 /// Returns the devices, phones and API tokens of the account.
@@ -63,8 +63,8 @@ QString affectedCredentialLine(const Credential &credential, bool isValid)
 
 /// Prints the result of a sign-out or a password change, followed by the state of the \p affected phones and
 /// tokens. Lists the credentials again, because the server decides which of them it revokes.
-void printWithAffectedCredentials(const CommandContext &context, QJsonObject json, QString text,
-                                  const AffectedCredentials &affected)
+ExitCode printWithAffectedCredentials(const CommandContext &context, QJsonObject json, QString text,
+                                      const AffectedCredentials &affected)
 {
     Console &console = context.console;
     const auto valid = requestCredentials(context);
@@ -88,7 +88,7 @@ void printWithAffectedCredentials(const CommandContext &context, QJsonObject jso
     json[u"revokedTokens"_s] = revokedTokens;
     json[u"keptTokens"_s] = keptTokens;
     json[u"revokedPhones"_s] = revokedPhones;
-    console.printResult(json, text);
+    return console.printResult(json, text);
 }
 
 Result<ExitCode> runPassword(const CommandContext &context)
@@ -110,10 +110,9 @@ Result<ExitCode> runPassword(const CommandContext &context)
                      "administrator to reset it."_s,
                      changed.error().code};
     TRY(changed);
-    printWithAffectedCredentials(context, {{u"username"_s, account.username}},
-                                 u"Changed the password. All other devices were signed out.\n"_s,
-                                 affectedByPasswordChange(credentials));
-    return ExitCode::Success;
+    return printWithAffectedCredentials(context, {{u"username"_s, account.username}},
+                                        u"Changed the password. All other devices were signed out.\n"_s,
+                                        affectedByPasswordChange(credentials));
 }
 
 void addPasswordCommand(Command parent)
@@ -131,8 +130,7 @@ Result<ExitCode> runDeviceList(const CommandContext &context)
 {
     TRY(context.signedInAccount());
     TRY_ASSIGN(const auto devices, responseOf(context.management.devices()));
-    printCredentials(context.console, u"devices"_s, devices);
-    return ExitCode::Success;
+    return printCredentials(context.console, u"devices"_s, devices);
 }
 
 Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &id)
@@ -149,11 +147,10 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
     TRY_ASSIGN(const auto tokens, responseOf(context.management.apiTokens()));
     TRY(responseOf(context.management.signOutDevice(id)));
     const QString deviceName = device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name));
-    printWithAffectedCredentials(
+    return printWithAffectedCredentials(
         context, toJson(*device),
         u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(deviceName),
         affectedBySignOut(devices + tokens, id));
-    return ExitCode::Success;
 }
 
 void addDeviceSignOutCommand(Command parent)
@@ -310,9 +307,8 @@ Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &na
                      u"No API token has the name or id '%1'. Run 'daybook-cli token list' to see them."_s.arg(
                          nameOrId)};
     TRY(responseOf(context.management.revokeApiToken(token->id)));
-    context.console.printResult(toJson(*token),
-                                u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
-    return ExitCode::Success;
+    return context.console.printResult(toJson(*token),
+                                       u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
 }
 
 void addTokenRevokeCommand(Command parent)

@@ -80,8 +80,7 @@ Result<ExitCode> runSettings(const CommandContext &context, const SettingsArgume
         TRY(store->saveSettings(settings));
         context.notifyDataChanged();
     }
-    context.console.printResult(settingsJson(settings), settingsText(settings));
-    return ExitCode::Success;
+    return context.console.printResult(settingsJson(settings), settingsText(settings));
 }
 
 } // namespace

@@ -327,12 +327,11 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
     text += u"The entries stay on this computer, where any user of the same operating system account\n"
             "can read them.\n"_s +
             removalHint(removal);
-    context.console.printResult({{u"username"_s, account.username},
-                                 {u"sessionRevoked"_s, outcome.isRevoked},
-                                 {u"unsynced"_s, queue.unfinished()},
-                                 {u"dataRemoved"_s, false}},
-                                text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"username"_s, account.username},
+                                        {u"sessionRevoked"_s, outcome.isRevoked},
+                                        {u"unsynced"_s, queue.unfinished()},
+                                        {u"dataRemoved"_s, false}},
+                                       text);
 }
 
 /// Syncs, and returns Success if \p account then has no removalRisk(). Otherwise prints why the data is not
@@ -718,9 +717,8 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &a
     if (postponed > 0)
         text += u"Postponed %1 with unsynced changes in this account. Sync, resolve any conflicts, and run "
                 "the command again.\n"_s.arg(formatEntryCount(postponed));
-    context.console.printResult(
+    return context.console.printResult(
         {{u"adopted"_s, count}, {u"duplicates"_s, move->copyCount}, {u"postponed"_s, postponed}}, text);
-    return ExitCode::Success;
 }
 
 void addAdoptCommand(Command parent)

@@ -47,10 +47,9 @@ Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
                                           context.console.percentProgress(u"Restoring"_s));
     context.notifyDataChanged(); // A failed restore may have written some entries.
     TRY(count);
-    context.console.printResult(
+    return context.console.printResult(
         {{u"added"_s, *count}},
         u"Restored %1 of %2.\n"_s.arg(formatRecordCount(*count), describeBackupAccount(account)));
-    return ExitCode::Success;
 }
 
 Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
@@ -72,10 +71,9 @@ Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
                                      describeBackupAccount(summary.account),
                                      toSingleLine(summary.exportCommand)));
     }
-    context.console.printResult({{u"entries"_s, count}},
-                                u"Backed up %1 (entries, trackers and settings) of %2.\n"_s.arg(
-                                    formatRecordCount(count), describeBackupAccount(account)));
-    return ExitCode::Success;
+    return context.console.printResult({{u"entries"_s, count}},
+                                       u"Backed up %1 (entries, trackers and settings) of %2.\n"_s.arg(
+                                           formatRecordCount(count), describeBackupAccount(account)));
 }
 
 void addBackupCommand(Command parent)
@@ -213,8 +211,7 @@ Result<ExitCode> runSnapshotList(const CommandContext &context)
     }
     if (text.isEmpty())
         text = u"There are no snapshots yet.\n"_s;
-    context.console.printResult({{u"snapshots"_s, snapshots}}, text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"snapshots"_s, snapshots}}, text);
 }
 
 Result<ExitCode> runSnapshotUpdate(const CommandContext &context)

@@ -56,9 +56,10 @@ ExitCode exitCodeFor(ErrorKind kind)
 
 } // namespace
 
-void Console::printResult(const QJsonObject &json, const QString &text)
+ExitCode Console::printResult(const QJsonObject &json, const QString &text)
 {
     print(m_isJson ? serializeJson(json, QJsonDocument::Indented) : text);
+    return ExitCode::Success;
 }
 
 void Console::printEvent(const QJsonObject &json, const QString &text)

@@ -34,8 +34,8 @@ public:
     bool isJson() const { return m_isJson; }
     void setJson(bool isJson) { m_isJson = isJson; }
 
-    /// Prints \p json in JSON mode, and \p text otherwise.
-    void printResult(const QJsonObject &json, const QString &text);
+    /// Prints \p json in JSON mode, and \p text otherwise. Returns Success.
+    ExitCode printResult(const QJsonObject &json, const QString &text);
     /// Works like printResult() for one event of a stream: prints \p json on a single line.
     void printEvent(const QJsonObject &json, const QString &text);
     /// Writes \p text to standard output in either mode.

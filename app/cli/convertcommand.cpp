@@ -37,10 +37,10 @@ Result<ExitCode> runErase(const CommandContext &context, bool isForced)
             u"The old files have data that is not converted, for example in a damaged file. Restore it first, or add --force to lose it."_s};
     const QStringList files = oldFiles(context.paths);
     TRY(eraseOldFiles(context.paths));
-    context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}},
-                                files.isEmpty() ? u"The data folder has no files of an earlier version.\n"_s
-                                                : u"Erased the files of the earlier version.\n"_s);
-    return ExitCode::Success;
+    return context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}},
+                                       files.isEmpty()
+                                           ? u"The data folder has no files of an earlier version.\n"_s
+                                           : u"Erased the files of the earlier version.\n"_s);
 }
 
 /// Brings the accounts of one old file into the current account and the local-only account.

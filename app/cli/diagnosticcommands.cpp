@@ -158,16 +158,14 @@ Result<ExitCode> runMetrics(const CommandContext &context)
     TRY_ASSIGN(const QueueMetrics queue, store->metrics());
     // The clock offset is unknown, because this command sends no request.
     const QList<Metric> metrics = listMetrics(queue, std::nullopt);
-    context.console.printResult(toJson(metrics), prometheusText(metrics, context.clock.now()));
-    return ExitCode::Success;
+    return context.console.printResult(toJson(metrics), prometheusText(metrics, context.clock.now()));
 }
 
 Result<ExitCode> runReport(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const QString report, supportReport(*store, std::nullopt, integrityProgress(context)));
-    context.console.printResult({{u"report"_s, report}}, report);
-    return ExitCode::Success;
+    return context.console.printResult({{u"report"_s, report}}, report);
 }
 
 } // namespace

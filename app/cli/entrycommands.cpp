@@ -107,10 +107,9 @@ ExitCode reportChange(const CommandContext &context, const EntryStore &store, co
     const TrackerList trackers = stored ? *stored : TrackerList();
     const auto record = store.record(id);
     const std::optional<Record> described = record ? *record : previous;
-    context.console.printResult(
+    return context.console.printResult(
         record ? toJson(*record, trackers) : deletedEntryJson(id),
         sentence.arg(described ? describeRecord(*described, trackers) : u"the entry"_s, shortId(id)) + u'\n');
-    return ExitCode::Success;
 }
 
 /// Applies \p mutate to the entry, tracker or setting with the full or abbreviated \p entryId. See
@@ -239,9 +238,8 @@ Result<ExitCode> retryAllRejected(const CommandContext &context, const std::opti
         total += count;
     }
     context.notifyDataChanged();
-    context.console.printResult({{u"retried"_s, total}},
-                                u"Queued %1 for the next sync.\n"_s.arg(formatChangeCount(total)));
-    return ExitCode::Success;
+    return context.console.printResult({{u"retried"_s, total}},
+                                       u"Queued %1 for the next sync.\n"_s.arg(formatChangeCount(total)));
 }
 
 Result<ExitCode> discardAllRejected(const CommandContext &context, const QString &cause)
@@ -249,9 +247,8 @@ Result<ExitCode> discardAllRejected(const CommandContext &context, const QString
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const qint64 count, store->discardRejectedChanges(cause));
     context.notifyDataChanged();
-    context.console.printResult({{u"discarded"_s, count}},
-                                u"Discarded %1.\n"_s.arg(formatChangeCount(count)));
-    return ExitCode::Success;
+    return context.console.printResult({{u"discarded"_s, count}},
+                                       u"Discarded %1.\n"_s.arg(formatChangeCount(count)));
 }
 
 Result<ExitCode> resolveAllConflicts(const CommandContext &context, KeptVersion kept)
@@ -540,8 +537,7 @@ Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
         text += toText(operation, attempts);
     }
     json[u"operations"_s] = operationArray;
-    context.console.printResult(json, text);
-    return ExitCode::Success;
+    return context.console.printResult(json, text);
 }
 
 Result<ExitCode> runHistory(const CommandContext &context, const QString &entryId)
@@ -569,8 +565,8 @@ Result<ExitCode> runHistory(const CommandContext &context, const QString &entryI
     const bool isOneTracker = std::ranges::all_of(
         rows, [&rows](const EntryRow &row) { return row.entry.trackerId == rows.first().entry.trackerId; });
     text += entryTable(rows, trackers, u"REPLACED"_s, u"REASON"_s, isOneTracker);
-    context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}}, text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"clientEntryId"_s, id.toString()}, {u"revisions"_s, revisionArray}},
+                                       text);
 }
 
 } // namespace

@@ -111,8 +111,8 @@ Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArgumen
                                                {u"notes"_s, !arguments.omitsNotes},
                                                {u"paper"_s, arguments.paperSize.value_or(QString())}}));
     TRY(writeExportFile(arguments.path, pdf, ExistingFile::Fail));
-    context.console.printResult({{u"exported"_s, count}}, u"Exported %1.\n"_s.arg(formatEntryCount(count)));
-    return ExitCode::Success;
+    return context.console.printResult({{u"exported"_s, count}},
+                                       u"Exported %1.\n"_s.arg(formatEntryCount(count)));
 }
 
 Result<ExportScope> makeExportScope(const CommandContext &context, const ExportArguments &arguments,
@@ -166,8 +166,7 @@ Result<ExitCode> runExport(const CommandContext &context, const ExportArguments 
         text += u"To discard the unsynced changes of %1, run: %2\n"_s.arg(
             toSingleLine(account.username),
             cliCommandLine(context.paths, u"sign-out --discard"_s, arguments.account));
-    console.printResult({{u"exported"_s, count}}, text);
-    return ExitCode::Success;
+    return console.printResult({{u"exported"_s, count}}, text);
 }
 
 } // namespace

@@ -381,11 +381,10 @@ Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &da
     if (undone->overlapping > 0)
         text += u"Another imported file also contains %1 of them. To get its rows back after\n"
                 u"the undo, import that file again.\n"_s.arg(undone->overlapping);
-    context.console.printResult({{u"removed"_s, undone->removed},
-                                 {u"reverted"_s, undone->reverted},
-                                 {u"overlapping"_s, undone->overlapping}},
-                                text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"removed"_s, undone->removed},
+                                        {u"reverted"_s, undone->reverted},
+                                        {u"overlapping"_s, undone->overlapping}},
+                                       text);
 }
 
 Result<ExitCode> runImport(const CommandContext &context, const ImportArguments &arguments)

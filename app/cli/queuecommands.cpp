@@ -127,9 +127,8 @@ Result<ExitCode> runQueue(const CommandContext &context, const QueueArguments &a
     }
     if (hasMore)
         text += u"There are more operations. Use --limit or --all to list them.\n"_s;
-    context.console.printResult(
+    return context.console.printResult(
         {{u"operations"_s, array}, {u"hasMore"_s, hasMore}, {u"queue"_s, toJson(summary)}}, text);
-    return ExitCode::Success;
 }
 
 void addQueueCommand(Command parent)

@@ -38,7 +38,7 @@ struct TrackerRule
     Recurrence rule;
 };
 
-void printRules(const CommandContext &context, const QList<TrackerRule> &rules, QDate today)
+ExitCode printRules(const CommandContext &context, const QList<TrackerRule> &rules, QDate today)
 {
     QJsonArray array;
     QString text;
@@ -70,7 +70,7 @@ void printRules(const CommandContext &context, const QList<TrackerRule> &rules, 
         object["changes"_L1] = described;
         array.append(object);
     }
-    context.console.printResult({{u"recurring"_s, array}}, text);
+    return context.console.printResult({{u"recurring"_s, array}}, text);
 }
 
 QList<TrackerRule> listedRules(const TrackerList &trackers)
@@ -156,8 +156,7 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         edited.rule.until = arguments.until.days(present).to;
     TRY(RecurrenceEditor(*store).saveRecurrence(edited.tracker, edited.rule));
     context.notifyDataChanged();
-    printRules(context, {edited}, today);
-    return ExitCode::Success;
+    return printRules(context, {edited}, today);
 }
 
 Result<ExitCode> runRecurringList(const CommandContext &context)
@@ -165,8 +164,7 @@ Result<ExitCode> runRecurringList(const CommandContext &context)
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const QDate today, store->today());
-    printRules(context, runningRules(listedRules(trackers), today), today);
-    return ExitCode::Success;
+    return printRules(context, runningRules(listedRules(trackers), today), today);
 }
 
 enum class RuleCommand { Add, Edit };
@@ -303,8 +301,8 @@ Result<ExitCode> runDueSkip(const CommandContext &context, const DueArguments &a
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
     TRY(RecurrenceEditor(*store).skipDueItems(items));
     context.notifyDataChanged();
-    context.console.printResult({{u"skipped"_s, items.size()}}, u"Skipped items: %1\n"_s.arg(items.size()));
-    return ExitCode::Success;
+    return context.console.printResult({{u"skipped"_s, items.size()}},
+                                       u"Skipped items: %1\n"_s.arg(items.size()));
 }
 
 Result<ExitCode> runDueUse(const CommandContext &context, const DueArguments &arguments)
@@ -317,9 +315,8 @@ Result<ExitCode> runDueUse(const CommandContext &context, const DueArguments &ar
         return Error{ErrorKind::NotFound, u"The item has no similar entry. Add it or skip it."_s};
     TRY(RecurrenceEditor(*store).useSimilarEntries(items));
     context.notifyDataChanged();
-    context.console.printResult({{u"used"_s, items.size()}},
-                                u"Used %1.\n"_s.arg(formatEntryCount(items.size())));
-    return ExitCode::Success;
+    return context.console.printResult({{u"used"_s, items.size()}},
+                                       u"Used %1.\n"_s.arg(formatEntryCount(items.size())));
 }
 
 /// Adds the options that select due items, and returns `--all`.

@@ -13,8 +13,7 @@ ExitCode reportSampleData(Console &console, qint64 trackerCount, qint64 entryCou
     QString text = u"The sample data was added before. Nothing was changed.\n"_s;
     if (trackerCount > 0)
         text = u"Added %1 sample trackers and %2.\n"_s.arg(trackerCount).arg(formatEntryCount(entryCount));
-    console.printResult({{u"trackers"_s, trackerCount}, {u"entries"_s, entryCount}}, text);
-    return ExitCode::Success;
+    return console.printResult({{u"trackers"_s, trackerCount}, {u"entries"_s, entryCount}}, text);
 }
 
 Result<ExitCode> runSampleData(const CommandContext &context)

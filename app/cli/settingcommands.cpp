@@ -21,8 +21,7 @@ Result<ExitCode> changeSettings(const CommandContext &context, const QString &na
     TRY(change(edited, present));
     TRY(store->saveTracker(edited));
     context.notifyDataChanged();
-    context.console.printResult(toJson(edited), toText(edited));
-    return ExitCode::Success;
+    return context.console.printResult(toJson(edited), toText(edited));
 }
 
 Result<Rational> parsePrice(const QString &text)

@@ -325,9 +325,8 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
                                 formatExact(comparison.second.field, pair.second, QLocale::c())});
     }
     const QString table = pairs.isEmpty() ? QString() : alignedTable(rows);
-    context.console.printResult({{"days"_L1, pairs.size()}, {"pairs"_L1, pairs}},
-                                table + toSingleLine(comparison.sentence()) + u'\n');
-    return ExitCode::Success;
+    return context.console.printResult({{"days"_L1, pairs.size()}, {"pairs"_L1, pairs}},
+                                       table + toSingleLine(comparison.sentence()) + u'\n');
 }
 
 QString irregularReadingWarning(const Tracker &tracker, const IrregularReading &irregular)
@@ -419,8 +418,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     omissions.removeDuplicates();
     for (const QString &omission : std::as_const(omissions))
         context.console.printWarning(omission);
-    context.console.printResult(json, texts.join(u'\n'));
-    return ExitCode::Success;
+    return context.console.printResult(json, texts.join(u'\n'));
 }
 
 } // namespace

@@ -366,15 +366,14 @@ Result<ExitCode> runStatus(const CommandContext &context)
     }
     if (!account.isLocalOnly())
         text += adoptionHint(profile.localEntryCount, profile.localRecordCount, profile.hasReplacedEntries);
-    context.console.printResult({{u"account"_s, accountJson},
-                                 {u"queue"_s, toJson(queue)},
-                                 {u"invalidRecords"_s, toJson(invalidRecords)},
-                                 {u"lostDeletions"_s, lostDeletionCount},
-                                 {u"kept"_s, unsyncedAccounts},
-                                 {u"signedOutAccounts"_s, signedOutAccounts},
-                                 {u"localEntries"_s, profile.localEntryCount}},
-                                text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"account"_s, accountJson},
+                                        {u"queue"_s, toJson(queue)},
+                                        {u"invalidRecords"_s, toJson(invalidRecords)},
+                                        {u"lostDeletions"_s, lostDeletionCount},
+                                        {u"kept"_s, unsyncedAccounts},
+                                        {u"signedOutAccounts"_s, signedOutAccounts},
+                                        {u"localEntries"_s, profile.localEntryCount}},
+                                       text);
 }
 
 } // namespace

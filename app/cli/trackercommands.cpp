@@ -23,8 +23,7 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
         array.append(toJson(tracker));
         text += toText(tracker);
     }
-    context.console.printResult({{u"trackers"_s, array}}, text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"trackers"_s, array}}, text);
 }
 
 struct RenameArguments
@@ -76,8 +75,7 @@ Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &
     context.notifyDataChanged();
     TRY_ASSIGN(const TrackerList trackers, store.trackers());
     const Tracker tracker = trackers.forId(id);
-    context.console.printResult(toJson(tracker), toText(tracker));
-    return ExitCode::Success;
+    return context.console.printResult(toJson(tracker), toText(tracker));
 }
 
 Result<ExitCode> changeTracker(const CommandContext &context, const QString &name,

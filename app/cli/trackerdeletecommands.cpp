@@ -36,10 +36,9 @@ Result<ExitCode> runTrackerDelete(const CommandContext &context, const TrackerDe
     const auto deleted = BulkEditor(*store).deleteTracker(tracker);
     context.notifyDataChanged(); // A failed deletion may have deleted some entries.
     TRY(deleted);
-    context.console.printResult(
+    return context.console.printResult(
         {{u"deleted"_s, count}},
         u"Deleted %1 and %2.\n"_s.arg(toSingleLine(tracker.title()), formatEntryCount(count)));
-    return ExitCode::Success;
 }
 
 /// Prefers a deleted tracker. A listed tracker is also found, so that an interrupted restore can be repeated.
@@ -112,8 +111,7 @@ Result<ExitCode> runTrackerUndelete(const CommandContext &context, const Tracker
     if (count < ids.size())
         text +=
             u"Repeat the command with --with-entries to restore %1.\n"_s.arg(formatEntryCount(ids.size()));
-    context.console.printResult({{u"restored"_s, count}, {u"remaining"_s, ids.size() - count}}, text);
-    return ExitCode::Success;
+    return context.console.printResult({{u"restored"_s, count}, {u"remaining"_s, ids.size() - count}}, text);
 }
 
 } // namespace

@@ -99,12 +99,11 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const MergeArgum
         fields += toSingleLine(u"Added calculated fields: %1"_s.arg(added.join(", "_L1))) + u'\n';
     if (!duplicates.isEmpty())
         fields += u"Removed duplicates: %1\n"_s.arg(duplicates.size());
-    context.console.printResult({{u"moved"_s, count - remaining}, {u"duplicates"_s, duplicates.size()}},
-                                u"Moved %1 from %2 to %3.\n"_s.arg(formatEntryCount(count - remaining),
-                                                                   toSingleLine(source.title()),
-                                                                   toSingleLine(target.title())) +
-                                    fields);
-    return ExitCode::Success;
+    return context.console.printResult(
+        {{u"moved"_s, count - remaining}, {u"duplicates"_s, duplicates.size()}},
+        u"Moved %1 from %2 to %3.\n"_s.arg(formatEntryCount(count - remaining), toSingleLine(source.title()),
+                                           toSingleLine(target.title())) +
+            fields);
 }
 
 struct CombineArguments

@@ -143,9 +143,8 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
         TRY_ASSIGN(oldUnit, deriveOldUnit(tracker, keys, entries, arguments.unit));
     }
     if (oldUnit == arguments.unit) {
-        context.console.printResult({{u"corrected"_s, 0}, {u"targets"_s, false}, {u"sensors"_s, 0}},
-                                    u"The values have this unit already.\n"_s);
-        return ExitCode::Success;
+        return context.console.printResult({{u"corrected"_s, 0}, {u"targets"_s, false}, {u"sensors"_s, 0}},
+                                           u"The values have this unit already.\n"_s);
     }
 
     QList<UnitCorrection> corrections;
@@ -187,9 +186,8 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
     if (sensorCount > 0)
         text +=
             u"Corrected sensors: %1. Run 'daybook-cli sync' before their next reading.\n"_s.arg(sensorCount);
-    context.console.printResult(
+    return context.console.printResult(
         {{u"corrected"_s, count}, {u"targets"_s, includesTargets}, {u"sensors"_s, sensorCount}}, text);
-    return ExitCode::Success;
 }
 
 } // namespace
