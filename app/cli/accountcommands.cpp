@@ -1,5 +1,6 @@
 #include "app/cli/accountformat.h"
 #include "app/cli/commands.h"
+#include "app/cli/formatting.h"
 #include "app/cli/waitfor.h"
 #include "app/platform/terminal.h"
 #include "app/profile/accountselector.h"
@@ -29,13 +30,10 @@ Result<T> responseOf(const AccountFuture<T> &request)
 
 ExitCode printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)
 {
-    QJsonArray array;
     QString text;
-    for (const Credential &credential : credentials) {
-        array.append(toJson(credential));
+    for (const Credential &credential : credentials)
         text += toLine(credential);
-    }
-    return console.printResult({{jsonKey, array}}, text);
+    return console.printResult({{jsonKey, toJsonArray(credentials)}}, text);
 }
 
 /// Returns the devices, phones and API tokens of the account.

@@ -16,6 +16,16 @@ QJsonValue timeOrNull(const std::optional<Instant> &instant);
 QJsonValue nonEmptyOrNull(const QString &text);
 QJsonValue numberOrNull(const std::optional<qint64> &number);
 
+/// Returns an array with the result of `toJson(item, context...)` for each of the \p items.
+template<typename T, typename... Context>
+QJsonArray toJsonArray(const QList<T> &items, const Context &...context)
+{
+    QJsonArray array;
+    for (const T &item : items)
+        array.append(toJson(item, context...));
+    return array;
+}
+
 /// Returns the English name of \p day in lowercase. Monday is 1.
 QString weekdayName(int day);
 /// Returns \p instant in RFC 3339 format, in UTC.

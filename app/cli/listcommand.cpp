@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
+#include "app/cli/formatting.h"
 #include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/texttable.h"
@@ -160,9 +161,7 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         ids.removeLast();
 
     TRY_ASSIGN(const auto otherMatches, matchingOtherRecords(*store, filter));
-    QJsonArray others;
-    for (const Record &record : otherMatches)
-        others.append(toJson(record, trackers));
+    const QJsonArray others = toJsonArray(otherMatches, trackers);
     if (!console.isJson())
         console.print(otherRecordsText(otherMatches, trackers, arguments.isPlain));
 

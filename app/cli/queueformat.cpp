@@ -57,9 +57,6 @@ QString toText(const Attempt &attempt)
 
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts)
 {
-    QJsonArray attemptArray;
-    for (const Attempt &attempt : attempts)
-        attemptArray.append(toJson(attempt));
     return {
         {u"operationId"_s, operation.id.toString()},
         {u"sequence"_s, operation.sequence},
@@ -74,7 +71,7 @@ QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts)
          operation.supersededBy ? QJsonValue(operation.supersededBy->toString()) : QJsonValue()},
         {u"createdAt"_s, formatInstant(operation.createdAt)},
         {u"completedAt"_s, timeOrNull(operation.completedAt)},
-        {u"attempts"_s, attemptArray},
+        {u"attempts"_s, toJsonArray(attempts)},
     };
 }
 

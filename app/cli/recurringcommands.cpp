@@ -242,10 +242,7 @@ Result<ExitCode> runDueList(const CommandContext &context, const DueArguments &a
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
-    QJsonArray array;
-    for (const DueItem &item : items)
-        array.append(toJson(item, trackers));
-    context.console.printResult({{u"due"_s, array}}, dueItemTable(items, trackers));
+    context.console.printResult({{u"due"_s, toJsonArray(items, trackers)}}, dueItemTable(items, trackers));
     if (items.isEmpty())
         context.console.printHint(u"No recurring entry is due."_s);
     return ExitCode::Success;
@@ -257,12 +254,10 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
     QList<CheckedEntry> entries;
-    QJsonArray omitted;
-    QList<DueItem> omittedItems;
+    QList<DueItem> omitted;
     for (const DueItem &item : items) {
         if (item.similar && !arguments.ignoresSimilar) {
-            omitted.append(toJson(item, trackers));
-            omittedItems += item;
+            omitted += item;
             continue;
         }
         const Tracker tracker = trackers.forId(item.entry.trackerId);
@@ -282,8 +277,9 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
     if (entries.size() == 1)
         text = u"Added 1 entry: %1.\n"_s.arg(describeEntry(entries.first().fields(), trackers));
     if (!omitted.isEmpty())
-        text += "Left out:\n"_L1 + dueItemTable(omittedItems, trackers);
-    context.console.printResult({{u"added"_s, entries.size()}, {u"omitted"_s, omitted}}, text);
+        text += "Left out:\n"_L1 + dueItemTable(omitted, trackers);
+    context.console.printResult(
+        {{u"added"_s, entries.size()}, {u"omitted"_s, toJsonArray(omitted, trackers)}}, text);
     if (omitted.isEmpty())
         return ExitCode::Success;
     const QString advice =

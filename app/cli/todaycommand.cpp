@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
+#include "app/cli/formatting.h"
 #include "app/cli/recordformat.h"
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
@@ -70,9 +71,7 @@ Result<ExitCode> runToday(const CommandContext &context)
     QJsonArray reminderArray;
     for (const DueReminder &reminder : reminders)
         reminderArray.append(reminderJson(reminder, trackers));
-    QJsonArray dueArray;
-    for (const DueItem &item : overview.dueItems)
-        dueArray.append(toJson(item, trackers));
+    const QJsonArray dueArray = toJsonArray(overview.dueItems, trackers);
 
     const qsizetype dueCount = reminders.size() + overview.dueItems.size();
     QString state = u"Nothing is due."_s;

@@ -1,4 +1,5 @@
 #include "app/cli/commands.h"
+#include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/trackerformat.h"
 #include "models/store/bulkeditor.h"
@@ -17,13 +18,11 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    QJsonArray array;
+    const QList<Tracker> ordered = trackers.ordered();
     QString text;
-    for (const Tracker &tracker : trackers.ordered()) {
-        array.append(toJson(tracker));
+    for (const Tracker &tracker : ordered)
         text += toText(tracker);
-    }
-    return context.console.printResult({{u"trackers"_s, array}}, text);
+    return context.console.printResult({{u"trackers"_s, toJsonArray(ordered)}}, text);
 }
 
 struct RenameArguments
