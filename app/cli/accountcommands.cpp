@@ -113,17 +113,6 @@ Result<ExitCode> runPassword(const CommandContext &context)
                                         affectedByPasswordChange(credentials));
 }
 
-void addPasswordCommand(Command parent)
-{
-    parent
-        .addCommand("change-password", "Change the password", {"< passwords.txt"},
-                    "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
-                    "current and the new password from standard input, one per line. All other\n"
-                    "devices and all phones are signed out, and read-only API tokens from other\n"
-                    "devices are revoked. Add-only tokens stay valid.")
-        .setHandler(runPassword);
-}
-
 Result<ExitCode> runDeviceList(const CommandContext &context)
 {
     TRY(context.signedInAccount());
@@ -158,8 +147,7 @@ void addDeviceSignOutCommand(Command parent)
                           "The device stops syncing, but keeps its entries. The phones that it has added\n"
                           "are signed out too, and keep their unsent entries. Its read-only API tokens are\n"
                           "revoked. Add-only tokens stay valid.");
-    QString &id = command.setHandler(runDeviceSignOut);
-    command.addOption("ID", "", "An id from 'device list'", id, parseNonEmpty).required();
+    command.addArgument("ID", "An id from 'device list'", command.setHandler(runDeviceSignOut));
 }
 
 Result<ExitCode> runAddComputer(const CommandContext &context)
@@ -274,8 +262,7 @@ void addTokenCreateCommand(Command parent)
                           "The token is shown only once, and is valid until you revoke it. With the scope\n"
                           "'add', it can only add readings. With 'read', it can only read records.");
     TokenArguments &arguments = command.setHandler(runTokenCreate);
-    command.addOption("NAME", "", "A unique name, up to 64 characters", arguments.name, parseNonEmpty)
-        .required();
+    command.addArgument("NAME", "A unique name, up to 64 characters", arguments.name);
     command
         .addChoiceOption("--scope", "SCOPE", "Scope", arguments.scope,
                          Choices<AccessScope>{{"add", AccessScope::AddOnly}, {"read", AccessScope::ReadOnly}})
@@ -309,18 +296,17 @@ Result<ExitCode> runTokenRevoke(const CommandContext &context, const QString &na
                                        u"Revoked the API token '%1'.\n"_s.arg(toSingleLine(token->name)));
 }
 
-void addTokenRevokeCommand(Command parent)
-{
-    const Command command = parent.addCommand("revoke", "Revoke an API token", {"Scale"});
-    QString &nameOrId = command.setHandler(runTokenRevoke);
-    command.addOption("TOKEN", "", "The name or id of the token", nameOrId, parseNonEmpty).required();
-}
-
 } // namespace
 
 void addAccountCommands(Command parent)
 {
-    addPasswordCommand(parent);
+    parent
+        .addCommand("change-password", "Change the password", {"< passwords.txt"},
+                    "On a terminal, the command prompts for the passwords. Otherwise, it reads the\n"
+                    "current and the new password from standard input, one per line. All other\n"
+                    "devices and all phones are signed out, and read-only API tokens from other\n"
+                    "devices are revoked. Add-only tokens stay valid.")
+        .setHandler(runPassword);
 
     const Command device = parent.addCommand("device", "List, add or sign out devices",
                                              {"list", "add-phone", "sign-out 5d1c0e7a9b3f2468"});
@@ -339,7 +325,8 @@ void addAccountCommands(Command parent)
         "An API token lets a script or sensor use the account without its password.");
     addTokenCreateCommand(token);
     token.addCommand("list", "List the API tokens and their last use", {"--json"}).setHandler(runTokenList);
-    addTokenRevokeCommand(token);
+    const Command revoke = token.addCommand("revoke", "Revoke an API token", {"Scale"});
+    revoke.addArgument("TOKEN", "The name or id of the token", revoke.setHandler(runTokenRevoke));
 }
 
 } // namespace daybook

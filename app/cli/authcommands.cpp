@@ -500,8 +500,7 @@ void addSignInCommand(Command parent)
                           "those of the previous sign-in. If you have forgotten the password, ask the\n"
                           "server administrator for a link, and pass it to --server.\n" +
                               std::string(serverHelp));
-    SignInArguments &arguments = command.setHandler(runSignIn);
-    addSessionOptions(command, arguments);
+    addSessionOptions(command, command.setHandler(runSignIn));
 }
 
 Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArguments &arguments)
@@ -627,10 +626,8 @@ void addSetServerCommand(Command parent)
         "Signs in at the new address, which must have the same account. Entries and\n"
         "unsynced changes are kept. The password is read from standard input.");
     SignInArguments &arguments = command.setHandler(runSetServer);
-    command
-        .addOption("URL", "", "The new address, or a link in quotes", arguments.invitation,
-                   Invitation::fromLinkOrAddress)
-        .required();
+    command.addArgument("URL", "The new address, or a link in quotes", arguments.invitation,
+                        Invitation::fromLinkOrAddress);
     command.addOption("--username", "NAME", "Select an account by username", arguments.account.username,
                       parseNonEmpty);
     command.addOption("--account-id", "ID", "Select an account by the id from 'status'",

@@ -76,14 +76,6 @@ Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
                                            formatRecordCount(count), describeBackupAccount(account)));
 }
 
-void addBackupCommand(Command parent)
-{
-    const Command command =
-        parent.addCommand("backup", "Back up the current account to a file", {"2026-05-01.daybook"});
-    QString &path = command.setHandler(runBackup);
-    command.addOption("FILE", "", "A new file", path, parseNonEmpty).required();
-}
-
 QString describeDifferences(const QList<RestoreDifference> &differences, const TrackerList &trackers)
 {
     if (differences.isEmpty())
@@ -173,7 +165,7 @@ void addRestoreCommand(Command parent)
     RestoreArguments &arguments = command.setHandler(runRestore, CommandKind::ChangesEntries);
     RestoreRequest &request = arguments.request;
     request.isPreview = false;
-    command.addOption("FILE", "", "A backup or snapshot", request.path, parseNonEmpty).required();
+    command.addArgument("FILE", "A backup or snapshot", request.path);
     command.addFlag("--dry-run", "Report the result without restoring", request.isPreview);
     addNoSyncOption(command, arguments.skipsSync);
     command.addFlag("--from-other-account", "Accept a backup of another account", request.allowsOtherAccount);
@@ -248,7 +240,9 @@ void runHousekeeping(const CommandContext &context)
 
 void addBackupCommands(Command parent)
 {
-    addBackupCommand(parent);
+    const Command backup =
+        parent.addCommand("backup", "Back up the current account to a file", {"2026-05-01.daybook"});
+    backup.addArgument("FILE", "A new file", backup.setHandler(runBackup));
     addRestoreCommand(parent);
     addSnapshotCommands(parent);
 }

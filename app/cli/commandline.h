@@ -166,6 +166,14 @@ public:
         });
     }
 
+    /// Adds a required positional argument.
+    template<typename Target, typename Parser = decltype(&parseNonEmpty)>
+    void addArgument(const char *name, const char *help, Target &target,
+                     const Parser &parse = &parseNonEmpty) const
+    {
+        addOption(name, "", help, target, parse).required();
+    }
+
     /// Adds the last positional argument, which takes all remaining \p words.
     Option addRemainingWords(const char *name, const char *help, QStringList &words) const;
 

@@ -337,7 +337,7 @@ void addAddCommand(Command parent)
                            "Expenses 12.50 --label Food --note Lunch --at yesterday", "Walk"},
                           valueHelp + std::string(TimeArgument::help) + "\nThe default is now.");
     EntryArguments &arguments = command.setHandler(runAdd, CommandKind::ChangesEntries);
-    command.addOption("TRACKER", "", "The name of the tracker", arguments.tracker, parseNonEmpty).required();
+    command.addArgument("TRACKER", "The name of the tracker", arguments.tracker);
     command.addRemainingWords("VALUE", "Required unless there is a note or a default value",
                               arguments.valueWords);
     addFieldOptions(command, arguments);

@@ -181,8 +181,7 @@ void addExportCommand(Command parent)
         "Otherwise it is CSV.\n" +
             std::string(DateArgument::help));
     ExportArguments &arguments = command.setHandler(runExport);
-    command.addOption("FILE", "", "A new file, or - for standard output", arguments.path, parseNonEmpty)
-        .required();
+    command.addArgument("FILE", "A new file, or - for standard output", arguments.path);
     command.addListOption("--tracker", "TRACKER", "Only entries of this tracker", arguments.exportedTrackers,
                           parseText);
     addRangeOptions(command, arguments.range);

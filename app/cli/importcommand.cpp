@@ -451,8 +451,7 @@ void addImportCommand(Command parent)
     ImportArguments &arguments = command.setHandler(runImport, CommandKind::ChangesEntries);
     ImportRequest &request = arguments.request;
     ImportOptions &options = request.options;
-    command.addOption("FILE", "", "The file, or - for standard input", request.path, parseNonEmpty)
-        .required();
+    command.addArgument("FILE", "The file, or - for standard input", request.path);
     addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
     for (const auto &[name, valueName, help] : settingOptions)
         command

@@ -371,7 +371,7 @@ void addRecurringCommands(Command parent)
     const Command edit = recurring.addCommand("edit", "Change or end a rule",
                                               {"Rent 950 --from 2026-07-01", "Rent --end"}, daysHelp);
     RecurringArguments &edited = edit.setHandler(runRecurringSave);
-    edit.addOption("RULE", "", "The id or the note of the rule", edited.rule, parseNonEmpty).required();
+    edit.addArgument("RULE", "The id or the note of the rule", edited.rule);
     addRuleOptions(edit, edited, RuleCommand::Edit);
     edit.addFlag("--end", "Make nothing due after today", edited.ends);
 

@@ -155,8 +155,7 @@ void addTrackerSettingCommands(Command tracker)
         tracker.addCommand("skip", "Skip a day, so that it breaks no streak", {"Gym yesterday"});
     SkipArguments &skips = skip.setHandler(runSkip);
     addTrackerArgument(skip, skips.tracker);
-    skip.addOption("DATE", "", "The day, such as 2026-05-01 or yesterday", skips.day, DateArgument::parseDay)
-        .required();
+    skip.addArgument("DATE", "The day, such as 2026-05-01 or yesterday", skips.day, DateArgument::parseDay);
     skip.addFlag("--remove", "Count the day again", skips.removes);
 }
 

@@ -50,7 +50,7 @@ void addTrackerOption(Command command, const char *help, Target &name)
 /// Adds the required argument TRACKER.
 inline void addTrackerArgument(Command command, QString &name)
 {
-    command.addOption("TRACKER", "", "The name of the tracker", name, parseNonEmpty).required();
+    command.addArgument("TRACKER", "The name of the tracker", name);
 }
 
 /// Adds `--map`; see confirmMapping().

@@ -44,7 +44,7 @@ void addTrackerRenameCommand(Command parent)
     const Command command = parent.addCommand("rename", "Rename a tracker", {"\"Weight (kg)\" Weight"});
     RenameArguments &arguments = command.setHandler(runTrackerRename);
     addTrackerArgument(command, arguments.name);
-    command.addOption("NEW-NAME", "", "The new name", arguments.newName, parseNonEmpty).required();
+    command.addArgument("NEW-NAME", "The new name", arguments.newName);
 }
 
 Result<ExitCode> runTrackerArchive(const CommandContext &context, const QString &name)

@@ -133,8 +133,7 @@ void addTrackerMergeCommand(Command parent)
                           "go to TARGET-TRACKER. If both trackers have the same name, give their ids.");
     MergeArguments &arguments = command.setHandler(runTrackerMerge, CommandKind::ChangesEntries);
     addTrackerArgument(command, arguments.name);
-    command.addOption("TARGET-TRACKER", "", "The tracker that remains", arguments.targetName, parseNonEmpty)
-        .required();
+    command.addArgument("TARGET-TRACKER", "The tracker that remains", arguments.targetName);
     addMapOption(command, arguments.fieldAssignments);
     command.addHandledOption("--keep", "KEY=SIDE", "Keep a setting of the target, the source or both",
                              [&arguments](const QString &text) -> Result<void> {
@@ -155,8 +154,8 @@ void addCombineFieldsCommand(Command parent)
                                               {"Body \"Fat (2)\" Fat"});
     CombineArguments &arguments = command.setHandler(runCombineFields, CommandKind::ChangesEntries);
     addTrackerArgument(command, arguments.name);
-    command.addOption("FIELD", "", "The field to remove", arguments.field).required();
-    command.addOption("TARGET", "", "The field that remains", arguments.targetField).required();
+    command.addArgument("FIELD", "The field to remove", arguments.field, parseText);
+    command.addArgument("TARGET", "The field that remains", arguments.targetField, parseText);
 }
 
 } // namespace daybook

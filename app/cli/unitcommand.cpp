@@ -202,7 +202,7 @@ void addTrackerUnitCommand(Command tracker)
         "new one. If the command is interrupted, run it again.");
     CorrectionArguments &arguments = command.setHandler(runCorrectUnit, CommandKind::ChangesEntries);
     addTrackerArgument(command, arguments.tracker);
-    command.addOption("UNIT", "", "The correct unit", arguments.unit, parseUnit).required();
+    command.addArgument("UNIT", "The correct unit", arguments.unit, parseUnit);
     command.addOption("--field", "NAME", "The field, if the tracker has several", arguments.field);
     command.addOption("--old-unit", "UNIT", "The wrong unit, if the field has several", arguments.oldUnit);
     command.addListOption("--entry", "ENTRY-ID", "Correct only this entry", arguments.entryIds,
