@@ -326,9 +326,11 @@ Option Command::addRemainingWords(const char *name, const char *help, QStringLis
     return {m_app->add_option(name, callback, help)->expected(1, -1)->allow_extra_args(), m_grammar};
 }
 
-Option Command::addHandledFlag(const char *name, const char *help, const std::function<void()> &apply) const
+Option Command::addFlag(const char *name, const char *help, bool &target, bool value) const
 {
-    return {m_app->add_flag_callback(name, apply, help), m_grammar};
+    return {m_app->add_flag_callback(
+                name, [&target, value] { target = value; }, help),
+            m_grammar};
 }
 
 Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const QStringList &words,

@@ -145,11 +145,7 @@ public:
     }
 
     /// Adds an option without a value, which sets \p target to \p value.
-    template<typename Target>
-    Option addFlag(const char *name, const char *help, Target &target, bool value = true) const
-    {
-        return addHandledFlag(name, help, [&target, value] { target = value; });
-    }
+    Option addFlag(const char *name, const char *help, bool &target, bool value = true) const;
 
     /// Adds an option that calls \p apply for each occurrence.
     Option addHandledOption(const std::string &name, const char *valueName, const std::string &help,
@@ -200,8 +196,6 @@ public:
     }
 
 private:
-    Option addHandledFlag(const char *name, const char *help, const std::function<void()> &apply) const;
-
     CLI::App *m_app;
     Grammar *m_grammar;
 };
