@@ -7,22 +7,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Accepts the English name of a day, or its first three or more letters.
-Result<Qt::DayOfWeek> parseWeekday(const QString &text)
-{
-    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
-        if (text.size() >= 3 && weekdayName(day).startsWith(text, Qt::CaseInsensitive))
-            return Qt::DayOfWeek(day);
-    }
-    return expectedError(u"a day such as monday or mon"_s, text);
-}
-
+/// Accepts `system`, the English name of a day, or its first three or more letters.
 Result<std::optional<Qt::DayOfWeek>> parseWeekStart(const QString &text)
 {
     if (text == "system"_L1)
         return std::optional<Qt::DayOfWeek>();
-    TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(text));
-    return std::optional(day);
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if (text.size() >= 3 && weekdayName(day).startsWith(text, Qt::CaseInsensitive))
+            return std::optional(Qt::DayOfWeek(day));
+    }
+    return expectedError(u"a day such as monday or mon"_s, text);
 }
 
 Result<int> parseHour(const QString &text)

@@ -99,9 +99,10 @@ Result<void> ensureDownloaded(const CommandContext &context);
 /// day. Prints a failure as a warning.
 void runHousekeeping(const CommandContext &context);
 /// Prints a warning for the newest entries of the tracker \p trackerId that the window would mark as
-/// unlikely while it shows \p days.
+/// unlikely while it shows \p days. Skips the entries \p skippedIds.
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
-                                      const RecordId &trackerId, const DateRange &days = {});
+                                      const RecordId &trackerId, const DateRange &days = {},
+                                      const QSet<RecordId> &skippedIds = {});
 
 /// Returns the command that answers a completion script, if \p words are its request.
 std::optional<Invocation> completionInvocation(void (*addCommands)(Command program),

@@ -96,13 +96,6 @@ private:
                                     [this](const Version2Account &source) { return isOwn(source); });
     }
 
-    Result<void> checkConsent() const
-    {
-        return m_arguments.allowsOtherAccount
-                   ? Result<void>()
-                   : Error{ErrorKind::InvalidArgument, {}, backupcode::otherAccount};
-    }
-
     /// The upgrade has kept \p source under its old id, which a new server does not know.
     Result<void> convertUpgraded(const Version2Account &source)
     {
@@ -117,8 +110,8 @@ private:
         TRY_ASSIGN(const qint64 count, m_context.accounts.recordCount(upgraded->id));
         if (count == 0 || (!isOwn(source) && !(source.owner.signedIn && mayBeRenamed())))
             return {};
-        if (!isOwn(source) || !source.owner.signedIn)
-            TRY(checkConsent());
+        if ((!isOwn(source) || !source.owner.signedIn) && !m_arguments.allowsOtherAccount)
+            return Error{ErrorKind::InvalidArgument, {}, backupcode::otherAccount};
         if (!isOwn(source))
             return restore(source, m_current, source.key);
         if (!m_arguments.skipsSync)

@@ -46,16 +46,6 @@ void addAllCommands(Command program)
     addCompletionCommand(program);
 }
 
-/// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
-/// has no idle time in which to do so. A failure is only a warning, since the command itself has completed.
-void runMaintenance(const CommandContext &context, ExitCode code)
-{
-    const bool hasCommandCompleted =
-        code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
-    if (hasCommandCompleted)
-        runHousekeeping(context);
-}
-
 /// Completes an interrupted `sign-out --remove-data`.
 void resumeRemovalsBeforeCommand(const CommandContext &context)
 {
@@ -107,8 +97,12 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
         result = error;
     }
     TRY_ASSIGN(const ExitCode code, result);
-    if (invocation.kind == CommandKind::ChangesEntries || invocation.kind == CommandKind::Conversion)
-        runMaintenance(context, code);
+    const bool hasCompleted =
+        code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
+    // The CLI has no idle time for housekeeping, so it follows a command that changes entries.
+    if (hasCompleted &&
+        (invocation.kind == CommandKind::ChangesEntries || invocation.kind == CommandKind::Conversion))
+        runHousekeeping(context);
     if (invocation.kind != CommandKind::WithoutHousekeeping)
         warnAboutUnfinishedMove(context);
     return code;

@@ -21,20 +21,15 @@ namespace {
 constexpr qsizetype maxListedInvalidRecords = 10;
 constexpr qsizetype maxListedDifferences = 50;
 
-/// A decimal has at most 15 significant digits, so a double preserves it.
-QJsonValue toJsonOrNull(const std::optional<Decimal> &number)
-{
-    return number ? static_cast<double>(number->thousandths()) / 1000.0 : QJsonValue();
-}
-
 /// Returns the described fields. An absent field is omitted, and the field `tracker` is named `trackerId`.
 QJsonObject toJson(const Collection &collection, const Fields &fields)
 {
     QJsonObject object;
     for (const Field &field : collection.fields) {
         const FieldValue value = fields.value(field.name);
+        // A decimal has at most 15 significant digits, so a double preserves it.
         if (const auto *number = std::get_if<Decimal>(&value))
-            object[field.name] = toJsonOrNull(*number);
+            object[field.name] = static_cast<double>(number->thousandths()) / 1000.0;
         else if (const auto *flag = std::get_if<bool>(&value))
             object[field.name] = *flag;
         else if (const auto *nested = std::get_if<JsonText>(&value))

@@ -347,24 +347,6 @@ QString irregularReadingWarning(const Tracker &tracker, const IrregularReading &
         .arg(reading.recordedAt.toString(), shortId(reading.id), problem);
 }
 
-/// Works like warnAboutUnlikelyEntries(), but skips the entries \p skippedIds.
-Result<void> warnAboutOtherEntries(const CommandContext &context, const EntryStore &store,
-                                   const RecordId &trackerId, const DateRange &days,
-                                   const QSet<RecordId> &skippedIds)
-{
-    constexpr qsizetype maxWarnings = 10;
-    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId, days));
-    // Statistics have their own warning about such meter readings.
-    unlikely.removeIf([&skippedIds](const UnlikelyEntry &other) {
-        return other.value.isOutOfOrder() || skippedIds.contains(other.entry.id);
-    });
-    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
-        context.console.printWarning(toSingleLine(
-            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
-                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
-    return {};
-}
-
 Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -414,7 +396,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         texts += statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>());
     }
     if (isSmall) // Otherwise the search would cover only a part of the figures.
-        TRY(warnAboutOtherEntries(context, *store, tracker.id, period.range, impossibleIds));
+        TRY(warnAboutUnlikelyEntries(context, *store, tracker.id, period.range, impossibleIds));
     omissions.removeDuplicates();
     for (const QString &omission : std::as_const(omissions))
         context.console.printWarning(omission);
@@ -424,9 +406,20 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
 } // namespace
 
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
-                                      const RecordId &trackerId, const DateRange &days)
+                                      const RecordId &trackerId, const DateRange &days,
+                                      const QSet<RecordId> &skippedIds)
 {
-    return warnAboutOtherEntries(context, store, trackerId, days, {});
+    constexpr qsizetype maxWarnings = 10;
+    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId, days));
+    // Statistics have their own warning about such meter readings.
+    unlikely.removeIf([&skippedIds](const UnlikelyEntry &other) {
+        return other.value.isOutOfOrder() || skippedIds.contains(other.entry.id);
+    });
+    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
+        context.console.printWarning(toSingleLine(
+            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
+                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
+    return {};
 }
 
 void addStatsCommand(Command parent)

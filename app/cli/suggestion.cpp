@@ -30,7 +30,7 @@ qsizetype editDistance(const QString &a, const QString &b)
 
 } // namespace
 
-QStringList similarNames(const QString &typed, const QStringList &names)
+QString suggestion(const QString &typed, const QStringList &names)
 {
     constexpr qsizetype maxComparedLength = 200; // The cost of the comparison is quadratic.
     const QString folded = foldText(typed.left(maxComparedLength));
@@ -48,13 +48,7 @@ QStringList similarNames(const QString &typed, const QStringList &names)
         nearest += name;
     }
     nearest.removeDuplicates();
-    return nearest;
-}
-
-QString suggestion(const QString &typed, const QStringList &names)
-{
-    const QStringList similar = similarNames(typed, names);
-    return similar.isEmpty() ? QString() : u" Did you mean '%1'?"_s.arg(similar.join("' or '"_L1));
+    return nearest.isEmpty() ? QString() : u" Did you mean '%1'?"_s.arg(nearest.join("' or '"_L1));
 }
 
 } // namespace daybook
