@@ -60,6 +60,8 @@ struct SignOutArguments
     bool removeData = false;
     bool forceRemoval = false;
     bool deletesDamagedFiles = false;
+
+    bool shouldDiscard() const { return discard || !exportPath.isEmpty(); }
 };
 
 /// Completes a missing server or username in \p login from the most recent sign-in that matches it or has \p
@@ -278,14 +280,12 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
                  u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
 }
 
-enum class UnsyncedChanges { Keep, Discard };
-
 /// Signs \p account out and prints the result. Exports the unsynced changes before it discards them if
 /// `--export` was given.
 Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArguments &arguments,
-                                const Account &account, UnsyncedChanges unsyncedChanges)
+                                const Account &account)
 {
-    const bool shouldDiscard = unsyncedChanges == UnsyncedChanges::Discard;
+    const bool shouldDiscard = arguments.shouldDiscard();
     const QString &exportPath = arguments.exportPath;
     QList<Record> unsynced;
     if (shouldDiscard) {
@@ -511,7 +511,7 @@ Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArgument
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     if (account.isLocalOnly())
         return notSignedInError();
-    const bool shouldDiscard = arguments.discard || !arguments.exportPath.isEmpty();
+    const bool shouldDiscard = arguments.shouldDiscard();
     if (!account.signedIn && ((!shouldDiscard && !arguments.removeData) || arguments.syncFirst))
         return Error{
             ErrorKind::InvalidArgument,
@@ -532,8 +532,7 @@ Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArgument
     }
     if (arguments.removeData)
         return removeAccountData(context, arguments, account);
-    const auto unsyncedChanges = shouldDiscard ? UnsyncedChanges::Discard : UnsyncedChanges::Keep;
-    return signOutAccount(context, arguments, account, unsyncedChanges);
+    return signOutAccount(context, arguments, account);
 }
 
 void addSignOutCommand(Command parent)
@@ -592,7 +591,7 @@ Result<ExitCode> runDeleteAccount(const CommandContext &context, const bool &isC
     }
     if (!context.console.isJson())
         context.console.print(u"Deleted the account %1.\n"_s.arg(name));
-    return signOutAccount(context, {}, account, UnsyncedChanges::Keep);
+    return signOutAccount(context, {}, account);
 }
 
 void addDeleteAccountCommand(Command parent)
