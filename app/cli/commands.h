@@ -116,12 +116,11 @@ void addInspectionCommands(Command parent); ///< in entrycommands.cpp
 void addResolutionCommands(Command parent); ///< in entrycommands.cpp
 void addTrackerCommands(Command parent);
 void addStatsCommand(Command parent);
-void addTrackerAddCommand(Command parent);       ///< in trackereditcommands.cpp
-void addTrackerEditCommand(Command parent);      ///< in trackereditcommands.cpp
-void addTrackerMergeCommand(Command parent);     ///< in trackermergecommands.cpp
-void addCombineFieldsCommand(Command parent);    ///< in trackermergecommands.cpp
-void addTrackerDeleteCommand(Command parent);    ///< in trackerdeletecommands.cpp
-void addTrackerUndeleteCommand(Command parent);  ///< in trackerdeletecommands.cpp
+void addTrackerAddCommand(Command parent);    ///< in trackereditcommands.cpp
+void addTrackerEditCommand(Command parent);   ///< in trackereditcommands.cpp
+void addTrackerMergeCommand(Command parent);  ///< in trackermergecommands.cpp
+void addCombineFieldsCommand(Command parent); ///< in trackermergecommands.cpp
+void addTrackerDeleteCommands(Command parent);
 void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
 void addTrackerUnitCommand(Command tracker);     ///< in unitcommand.cpp
 void addRecurringCommands(Command parent);

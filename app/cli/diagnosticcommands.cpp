@@ -97,17 +97,6 @@ Result<ExitCode> runVerify(const CommandContext &context, const VerifyArguments 
     return code;
 }
 
-void addVerifyCommand(Command parent)
-{
-    const Command command = parent.addCommand("verify", "Check the database, or compare it with the server",
-                                              {"--json", "--remote", "--remote --repair"});
-    VerifyArguments &arguments = command.setHandler(runVerify, CommandKind::WithoutHousekeeping);
-    const Option remote =
-        command.addFlag("--remote", "Also compare synced entries with the server", arguments.remote);
-    command.addFlag("--repair", "Repair the differences and compare again", arguments.repair).needs(remote);
-    addTimeoutOption(command, arguments.timeoutSeconds);
-}
-
 Result<ExitCode> runRescue(const CommandContext &context)
 {
     const QList<Snapshot> snapshots = listSnapshots(context.paths.databasePath());
@@ -172,7 +161,14 @@ Result<ExitCode> runReport(const CommandContext &context)
 
 void addDiagnosticCommands(Command parent)
 {
-    addVerifyCommand(parent);
+    const Command command = parent.addCommand("verify", "Check the database, or compare it with the server",
+                                              {"--json", "--remote", "--remote --repair"});
+    VerifyArguments &arguments = command.setHandler(runVerify, CommandKind::WithoutHousekeeping);
+    const Option remote =
+        command.addFlag("--remote", "Also compare synced entries with the server", arguments.remote);
+    command.addFlag("--repair", "Repair the differences and compare again", arguments.repair).needs(remote);
+    addTimeoutOption(command, arguments.timeoutSeconds);
+
     parent
         .addCommand("rescue", "Recover the data in a corrupt database", {"--data ~/daybook-copy"},
                     "Close Daybook first. The previous file is kept in the data folder.")

@@ -131,25 +131,6 @@ Result<ExitCode> runQueue(const CommandContext &context, const QueueArguments &a
         {{u"operations"_s, array}, {u"hasMore"_s, hasMore}, {u"queue"_s, toJson(summary)}}, text);
 }
 
-void addQueueCommand(Command parent)
-{
-    const Command command = parent.addCommand("queue", "List the unfinished operations in queue order",
-                                              {"--json", "--state retry_waiting --all", "--finished"});
-    QueueArguments &arguments = command.setHandler(runQueue);
-    Choices<OperationState> states;
-    for (const OperationState state : allOperationStates) {
-        if (isUnfinished(state))
-            states.push_back({name(state).data(), state});
-    }
-    const Option state =
-        command.addChoiceOption("--state", "STATE", "State", arguments.operationState, states);
-    command.addFlag("--finished", "List finished operations, newest first", arguments.listsFinished)
-        .excludes(state);
-    const Option limit = command.addOption("--limit", "N", "List at most N operations (default: 50)",
-                                           arguments.limit, parsePositive);
-    command.addFlag("--all", "List all matching operations", arguments.all).excludes(limit);
-}
-
 Result<ExitCode> runWatch(const CommandContext &context, const std::optional<int> &seconds)
 {
     // Versions are comparable only within one connection, so this store outlives account changes.
@@ -169,22 +150,31 @@ Result<ExitCode> runWatch(const CommandContext &context, const std::optional<int
     }
 }
 
-void addWatchCommand(Command parent)
-{
-    const Command command = parent.addCommand(
-        "watch", "Print the state changes of operations as they happen", {"--json", "--timeout 60"},
-        "Reports changes by other processes, and does not sync. With --json, each line is\n"
-        "one object. Press Ctrl+C to stop.");
-    std::optional<int> &seconds = command.setHandler(runWatch);
-    command.addOption("--timeout", "SECONDS", "Stop after this time", seconds, parsePositive);
-}
-
 } // namespace
 
 void addQueueCommands(Command parent)
 {
-    addQueueCommand(parent);
-    addWatchCommand(parent);
+    const Command queue = parent.addCommand("queue", "List the unfinished operations in queue order",
+                                            {"--json", "--state retry_waiting --all", "--finished"});
+    QueueArguments &arguments = queue.setHandler(runQueue);
+    Choices<OperationState> states;
+    for (const OperationState state : allOperationStates) {
+        if (isUnfinished(state))
+            states.push_back({name(state).data(), state});
+    }
+    const Option state = queue.addChoiceOption("--state", "STATE", "State", arguments.operationState, states);
+    queue.addFlag("--finished", "List finished operations, newest first", arguments.listsFinished)
+        .excludes(state);
+    const Option limit = queue.addOption("--limit", "N", "List at most N operations (default: 50)",
+                                         arguments.limit, parsePositive);
+    queue.addFlag("--all", "List all matching operations", arguments.all).excludes(limit);
+
+    const Command watch = parent.addCommand(
+        "watch", "Print the state changes of operations as they happen", {"--json", "--timeout 60"},
+        "Reports changes by other processes, and does not sync. With --json, each line is\n"
+        "one object. Press Ctrl+C to stop.");
+    std::optional<int> &seconds = watch.setHandler(runWatch);
+    watch.addOption("--timeout", "SECONDS", "Stop after this time", seconds, parsePositive);
 }
 
 } // namespace daybook

@@ -320,15 +320,6 @@ Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arg
     return connectionError(status);
 }
 
-void addSyncCommand(Command parent)
-{
-    const Command command = parent.addCommand("sync", "Send pending changes and fetch new ones",
-                                              {"--timeout 300", "--fault lose-reply,times=1"}, faultHelp);
-    SyncArguments &arguments = command.setHandler(runSync, CommandKind::ChangesEntries);
-    addTimeoutOption(command, arguments.timeoutSeconds);
-    command.addListOption("--fault", "FAULT", "Simulate a network fault", arguments.faults, Fault::fromText);
-}
-
 Result<ExitCode> runStatus(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -418,7 +409,11 @@ Result<void> downloadLatestChanges(const CommandContext &context)
 
 void addSyncCommands(Command parent)
 {
-    addSyncCommand(parent);
+    const Command command = parent.addCommand("sync", "Send pending changes and fetch new ones",
+                                              {"--timeout 300", "--fault lose-reply,times=1"}, faultHelp);
+    SyncArguments &arguments = command.setHandler(runSync, CommandKind::ChangesEntries);
+    addTimeoutOption(command, arguments.timeoutSeconds);
+    command.addListOption("--fault", "FAULT", "Simulate a network fault", arguments.faults, Fault::fromText);
     parent.addCommand("status", "Show the account and its queue", {"--json"}).setHandler(runStatus);
 }
 

@@ -106,8 +106,7 @@ void addTrackerCommands(Command parent)
     addTrackerRenameCommand(tracker);
     addTrackerMergeCommand(tracker);
     addTrackerArchiveCommands(tracker);
-    addTrackerDeleteCommand(tracker);
-    addTrackerUndeleteCommand(tracker);
+    addTrackerDeleteCommands(tracker);
 }
 
 } // namespace daybook

@@ -116,22 +116,19 @@ Result<ExitCode> runTrackerUndelete(const CommandContext &context, const Tracker
 
 } // namespace
 
-void addTrackerDeleteCommand(Command parent)
+void addTrackerDeleteCommands(Command parent)
 {
-    const Command command = parent.addCommand("delete", "Delete a tracker and its entries", {"Weight --yes"});
-    TrackerDeleteArguments &arguments = command.setHandler(runTrackerDelete, CommandKind::ChangesEntries);
-    addTrackerArgument(command, arguments.name);
-    command.addFlag("--yes", "Do not ask if the tracker has entries", arguments.skipConfirmation);
-}
+    const Command remove = parent.addCommand("delete", "Delete a tracker and its entries", {"Weight --yes"});
+    TrackerDeleteArguments &removed = remove.setHandler(runTrackerDelete, CommandKind::ChangesEntries);
+    addTrackerArgument(remove, removed.name);
+    remove.addFlag("--yes", "Do not ask if the tracker has entries", removed.skipConfirmation);
 
-void addTrackerUndeleteCommand(Command parent)
-{
-    const Command command = parent.addCommand(
+    const Command undelete = parent.addCommand(
         "undelete", "Restore a deleted tracker with its settings and rules", {"Weight --with-entries"});
-    TrackerUndeleteArguments &arguments = command.setHandler(runTrackerUndelete, CommandKind::ChangesEntries);
-    addTrackerArgument(command, arguments.name);
-    command.addFlag("--with-entries", "Also restore the entries that were deleted with it",
-                    arguments.includesEntries);
+    TrackerUndeleteArguments &restored = undelete.setHandler(runTrackerUndelete, CommandKind::ChangesEntries);
+    addTrackerArgument(undelete, restored.name);
+    undelete.addFlag("--with-entries", "Also restore the entries that were deleted with it",
+                     restored.includesEntries);
 }
 
 } // namespace daybook
