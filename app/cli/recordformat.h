@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/calendar/dueitem.h"
+#include "models/recurring/rule/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/RecordConflict>
