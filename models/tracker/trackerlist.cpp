@@ -127,14 +127,6 @@ std::optional<Tracker> TrackerList::moved(Tracker tracker, int step) const
     return tracker;
 }
 
-QMap<RecordId, QString> TrackerList::titles() const
-{
-    QMap<RecordId, QString> result;
-    for (const Tracker &tracker : m_trackers)
-        result.insert(tracker.id, tracker.title());
-    return result;
-}
-
 Tracker TrackerList::forId(const RecordId &id) const
 {
     const auto tracker = m_trackers.constFind(id);

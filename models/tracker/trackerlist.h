@@ -21,7 +21,6 @@ public:
     /// or 1. Returns no value at the end of the group.
     std::optional<Tracker> moved(Tracker tracker, int step) const;
 
-    QMap<RecordId, QString> titles() const;                    ///< see Tracker::title()
     QList<Tracker> all() const { return m_trackers.values(); } ///< includes removed trackers; oldest first
 
     /// Returns the tracker \p id, or its Tracker::placeholder() if the list lacks it.
