@@ -65,9 +65,7 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     QList<ReportSection> sections;
     int remaining = maxReportEntries;
     // A tracker gets a section for each kind of its fields.
-    TRY_ASSIGN(const auto records, trackerRecords(*reader));
-    TRY_ASSIGN(const auto latest, latestEntries(*reader));
-    const TrackerList trackers(records, latest);
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(*reader));
     QList<StatisticsRequest> parts;
     for (const RecordId &id : request.trackerIds) {
         const Tracker tracker = trackers.forId(id);

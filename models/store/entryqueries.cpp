@@ -27,6 +27,13 @@ Result<QList<EntryFields>> latestEntries(const RecordReader &reader)
     return entries;
 }
 
+Result<TrackerList> readTrackerList(const RecordReader &reader)
+{
+    TRY_ASSIGN(const auto definitions, trackerRecords(reader));
+    TRY_ASSIGN(const auto latest, latestEntries(reader));
+    return TrackerList(definitions, latest);
+}
+
 Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit)
 {
     constexpr int maxRecentEntries = 2000; // Keeps this function fast enough for the GUI thread.

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entry.h"
+#include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Progress>
 #include <DaybookSync/RecordReader>
@@ -11,6 +11,7 @@ namespace daybook {
 Result<QList<Record>> trackerRecords(const RecordReader &reader);
 /// Returns the newest entry of each tracker. The cost is proportional to the number of trackers.
 Result<QList<EntryFields>> latestEntries(const RecordReader &reader);
+Result<TrackerList> readTrackerList(const RecordReader &reader); ///< combines the two results above
 /// Returns up to \p limit labels of the newest entries of the tracker \p trackerId, most frequent first.
 Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit);
 /// Returns the entries without a label that have the tracker and the payeeKey() of \p payment, which must

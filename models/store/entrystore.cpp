@@ -188,12 +188,7 @@ Result<QList<Entry>> EntryStore::entries(const EntryFilter &filter, const EntryO
     return readEntries(*this, listed);
 }
 
-Result<TrackerList> EntryStore::trackers() const
-{
-    TRY_ASSIGN(const auto stored, trackerRecords(*this));
-    TRY_ASSIGN(const auto latest, latestEntries(*this));
-    return TrackerList(stored, latest);
-}
+Result<TrackerList> EntryStore::trackers() const { return readTrackerList(*this); }
 
 /// Returns the changes for a tracker that a user has changed only by the way, if at all.
 Result<QList<RecordChange>> EntryStore::changesToSave(const Tracker &tracker) const

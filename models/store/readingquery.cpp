@@ -97,13 +97,6 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     return selected;
 }
 
-Result<TrackerList> readTrackerList(const RecordReader &reader)
-{
-    TRY_ASSIGN(const auto definitions, trackerRecords(reader));
-    TRY_ASSIGN(const auto latest, latestEntries(reader));
-    return TrackerList(definitions, latest);
-}
-
 /// A view hides fields, so it could not tell which of them are namesakes.
 Tracker withUniqueFieldNames(const Tracker &tracker)
 {
