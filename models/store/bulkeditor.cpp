@@ -52,7 +52,7 @@ QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
 } // namespace
 
 Result<void> BulkEditor::correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
-                                      const std::optional<QList<RecordId>> &ids, QDate targetStart)
+                                      std::optional<QList<RecordId>> ids, QDate targetStart)
 {
     for (const UnitCorrection &correction : corrections)
         TRY(correction.applyTo(edited));
@@ -61,11 +61,8 @@ Result<void> BulkEditor::correctUnits(Tracker edited, const QList<UnitCorrection
     if (!lastChanges.isEmpty()) {
         TRY_ASSIGN(lastChanges, m_store.datedChanges(edited, targetStart));
     }
-    QList<RecordId> listed;
-    if (ids) {
-        listed = *ids;
-    } else {
-        TRY_ASSIGN(listed, m_store.entryIds({.trackerId = edited.id}, oldestFirst));
+    if (!ids) {
+        TRY_ASSIGN(ids, m_store.entryIds({.trackerId = edited.id}, oldestFirst));
     }
     const auto correct = [&](EntryFields &entry) -> Result<void> {
         if (entry.trackerId != edited.id)
@@ -76,7 +73,7 @@ Result<void> BulkEditor::correctUnits(Tracker edited, const QList<UnitCorrection
     };
     // A field keeps its unit until its last entry is corrected, so that the same steps finish an interrupted
     // correction.
-    return checkAndEditEntries({}, listed, correct, lastChanges);
+    return checkAndEditEntries({}, *ids, correct, lastChanges);
 }
 
 Result<void> BulkEditor::combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey)

@@ -20,7 +20,7 @@ public:
     /// The caller sets TrackerField::unit. Fails with InvalidValue unless that unit accepts
     /// UnitCorrection::to.
     Result<void> correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
-                              const std::optional<QList<RecordId>> &ids = {}, QDate targetStart = {});
+                              std::optional<QList<RecordId>> ids = {}, QDate targetStart = {});
     /// Applies withCombinedFields() to \p tracker and combineValues() to its entries.
     /// Changes nothing if one of them fails.
     Result<void> combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey);
