@@ -95,9 +95,7 @@ std::optional<Recurrence> Version2Rules::convert(const RecordId &id, const Field
 
     rule.skip(
         {rule.start(), QDate::fromString(record.get<QString>(u"skippedBefore"_s), Qt::ISODate).addDays(-1)});
-    const QStringList deletedDays =
-        Field{{}, Field::TextSet}.toVariant(record.value(u"deletedDays"_s)).toStringList();
-    for (const QString &text : deletedDays) {
+    for (const QStringList texts = textsOf(record.value(u"deletedDays"_s)); const QString &text : texts) {
         const QDate day = QDate::fromString(text.section(u' ', 0, 0), Qt::ISODate);
         rule.skip({day, day});
         if (const auto unit = periodUnitFromName(text.section(u' ', 1)); unit && day.isValid())

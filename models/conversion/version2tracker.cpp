@@ -26,11 +26,6 @@ const QRegularExpression &randomKeyPart()
     return pattern;
 }
 
-int numberBetween(const Fields &object, const QString &name, int minimum, int maximum)
-{
-    return int(std::clamp<qint64>(object.get<Decimal>(name).thousandths() / 1000, minimum, maximum));
-}
-
 /// Parses a number with an optional unit, such as `160 lb`.
 std::optional<Quantity> parseVersion2Quantity(const QString &text)
 {
@@ -56,8 +51,8 @@ QStringList keysByPosition(const Fields &objects)
 std::optional<Reminder> convertReminder(const Fields &record)
 {
     Reminder reminder{{},
-                      {numberBetween(record, u"reminderDays"_s, 1, Schedule::everyDay),
-                       numberBetween(record, u"reminderDayOfMonth"_s, 0, 31)}};
+                      {boundedNumber(record, u"reminderDays"_s, 1, Schedule::everyDay),
+                       boundedNumber(record, u"reminderDayOfMonth"_s, 0, 31)}};
     QStringList texts = record.get<QString>(u"laterReminderTimes"_s).split(u',', Qt::SkipEmptyParts);
     texts.prepend(record.get<QString>(u"reminderTime"_s));
     for (const QString &text : std::as_const(texts))
@@ -110,7 +105,7 @@ Version2Tracker::Version2Tracker(const Fields &record)
                 .targetPeriod =
                     periodUnitFromName(record.get<QString>(u"targetPeriod"_s)).value_or(PeriodUnit::Day),
                 .reminder = convertReminder(record),
-                .monthStartDay = numberBetween(record, u"monthStartDay"_s, 1, 31),
+                .monthStartDay = boundedNumber(record, u"monthStartDay"_s, 1, 31),
                 .group = record.get<QString>(u"groupName"_s),
                 .position = record.get<QString>(u"position"_s),
                 .person = record.get<QString>(u"person"_s)},
@@ -193,7 +188,7 @@ void Version2Tracker::addField(const QString &key, const Fields &initial, const 
                        .spendingSign = std::clamp(option(u"spendingSigns"_s).toInt(), -1, 1),
                        .isIncome = option(u"incomes"_s) == "income"_L1};
     if (initial.contains(u"decimals"_s))
-        field.decimals = numberBetween(initial, u"decimals"_s, 0, 3);
+        field.decimals = boundedNumber(initial, u"decimals"_s, 0, 3);
     field.setFormat(option(u"fieldFormats"_s));
 
     const QString storedUnit = field.displayUnit();
@@ -220,7 +215,7 @@ void Version2Tracker::addFormulas(const Fields &formulas)
         const Fields object = membersOf(formulas.value(key));
         CalculatedField field{key, object.get<QString>(u"name"_s),
                               canonicalUnit(object.get<QString>(u"unit"_s)),
-                              numberBetween(object, u"decimals"_s, 0, 3),
+                              boundedNumber(object, u"decimals"_s, 0, 3),
                               withCanonicalUnits(object.get<QString>(u"formula"_s))};
         // A constant was a formula without fields. One that is too large for a setting stays a formula.
         if (!field.formula.isEmpty() && !field.formula.contains(u'{')) {
@@ -237,9 +232,7 @@ void Version2Tracker::addFormulas(const Fields &formulas)
 
 void Version2Tracker::setState(const Fields &record)
 {
-    const QStringList namesakes =
-        Field{{}, Field::TextSet}.toVariant(record.value(u"distinctFrom"_s)).toStringList();
-    for (const QString &key : namesakes)
+    for (const QStringList keys = textsOf(record.value(u"distinctFrom"_s)); const QString &key : keys)
         m_tracker.distinctFrom += idOf(key);
 
     const Fields merged = membersOf(record.value(u"mergedFields"_s));

@@ -30,6 +30,15 @@ FieldValue objectOf(const Fields &members)
     return members.isEmpty() ? FieldValue() : JsonText{encodeFields(members)};
 }
 
+int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum)
+{
+    return int(std::clamp<qint64>(object.get<Decimal>(name).thousandths() / 1000, minimum, maximum));
+}
+
+QStringList textsOf(const FieldValue &set) { return Field{{}, Field::TextSet}.toVariant(set).toStringList(); }
+
+FieldValue textSet(const QStringList &texts) { return *Field{{}, Field::TextSet}.fromVariant(texts); }
+
 FieldValue encodeQuantity(const std::optional<Quantity> &quantity)
 {
     if (!quantity)

@@ -38,5 +38,9 @@ Result<EntryValues> decodeEntryValues(const QByteArray &json);
 Fields membersOf(const FieldValue &object);
 /// Returns \p members as a JSON object, or an absent value if there are none.
 FieldValue objectOf(const Fields &members);
+/// Returns the whole part of the number \p name, or 0 if it is absent, clamped to the given range.
+int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum);
+QStringList textsOf(const FieldValue &set);   ///< decodes the value of a Field::TextSet
+FieldValue textSet(const QStringList &texts); ///< reverses textsOf()
 
 } // namespace daybook

@@ -33,15 +33,6 @@ FieldValue numberOrAbsent(int number, int defaultNumber)
 
 FieldValue textOrAbsent(const QString &text) { return text.isEmpty() ? FieldValue() : text; }
 
-int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum)
-{
-    return int(std::clamp<qint64>(object.get<Decimal>(name).thousandths() / 1000, minimum, maximum));
-}
-
-QStringList textsOf(const FieldValue &set) { return Field{{}, Field::TextSet}.toVariant(set).toStringList(); }
-
-FieldValue textSet(const QStringList &texts) { return *Field{{}, Field::TextSet}.fromVariant(texts); }
-
 /// Returns \p stored with the changes from \p before to \p after. A member that this version does not
 /// understand therefore stays until the user changes it.
 Fields withChanges(Fields stored, const Fields &before, const Fields &after)

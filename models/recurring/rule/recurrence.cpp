@@ -64,9 +64,8 @@ std::optional<Recurrence> Recurrence::from(const Record &record)
             return {};
         rule.terms.append({entry, *days, from});
     }
-    const QStringList ranges =
-        Field{{}, Field::TextSet}.toVariant(record.fields.value(u"skipped"_s)).toStringList();
-    for (const QString &text : ranges) {
+    for (const QStringList ranges = textsOf(record.fields.value(u"skipped"_s));
+         const QString &text : ranges) {
         if (const DateRange days{isoDate(text.section(u'/', 0, 0)), isoDate(text.section(u'/', 1))};
             days.isBounded())
             rule.skipped += days;
@@ -87,7 +86,7 @@ Fields Recurrence::toFields(const RecordId &trackerId) const
     return {{u"tracker"_s, trackerId.toString()},
             {u"terms"_s, JsonText{'[' + objects.join(',') + ']'}},
             {u"until"_s, until.toString(Qt::ISODate)},
-            {u"skipped"_s, *Field{{}, Field::TextSet}.fromVariant(ranges)}};
+            {u"skipped"_s, textSet(ranges)}};
 }
 
 const Recurrence::Term &Recurrence::termOn(QDate day) const
