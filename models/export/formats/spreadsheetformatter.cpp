@@ -1,5 +1,6 @@
 #include "models/export/formats/spreadsheetformatter.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
 #include "models/tracker/valuetext.h"
@@ -114,7 +115,7 @@ QByteArray SpreadsheetFormatter::header() const
         titles += u"UTC offset"_s;
     std::ranges::transform(titles, titles.begin(), escapeFormula);
     // Without the byte order mark, Excel assumes a legacy encoding.
-    return toLine(titles).prepend(spreadsheetByteOrderMark);
+    return toCsvRow(titles, m_separator).toUtf8().prepend(spreadsheetByteOrderMark);
 }
 
 QByteArray SpreadsheetFormatter::format(const QList<Record> &entries) const
@@ -138,7 +139,7 @@ QByteArray SpreadsheetFormatter::format(const QList<Record> &entries) const
         cells += escapeFormula(entry.note);
         if (m_hasZoneColumn)
             cells += zoneOf(entry.recordedAt);
-        text += toLine(cells);
+        text += toCsvRow(cells, m_separator).toUtf8();
     }
     return text;
 }
@@ -149,12 +150,7 @@ QString SpreadsheetFormatter::zoneOf(const EntryTime &recordedAt) const
     const auto &time = recordedAt.time();
     if (!time || m_localZone.resolve(time->instant + time->utcOffset) == QList{*time})
         return {};
-    return time->utcOffset.count() == 0 ? u"UTC"_s : u"UTC"_s + time->toRfc3339().right(6);
-}
-
-QByteArray SpreadsheetFormatter::toLine(const QStringList &cells) const
-{
-    return toCsvRow(cells, m_separator).toUtf8();
+    return offsetText(*time);
 }
 
 } // namespace daybook

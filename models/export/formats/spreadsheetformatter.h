@@ -27,7 +27,6 @@ private:
     QList<std::pair<QString, QString>> valuesOf(const EntryFields &entry) const;
     QString cellText(TrackerField field, const Rational &number) const;
     QString zoneOf(const EntryTime &recordedAt) const;
-    QByteArray toLine(const QStringList &cells) const;
 
     TrackerList m_trackers;
     QLocale m_locale;
