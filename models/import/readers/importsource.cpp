@@ -188,10 +188,11 @@ private:
         TRY_ASSIGN(const QByteArray bytes, readWholeFile(device));
         if (format == FileFormat::Text)
             return addText(bytes, fileName, member);
-        const auto tables = readStructuredTables(format, bytes);
+        auto tables = readStructuredTables(format, bytes);
         if (!tables && !member.isEmpty())
             return importFileError(u"%1: %2"_s.arg(member, tables.error().detail));
         TRY(tables);
+        tables->removeIf([](const Table &table) { return table.rowCount() == 0; });
         addLayout({*tables}, fileName, member, !member.isEmpty());
         return {};
     }

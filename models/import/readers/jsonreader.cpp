@@ -80,7 +80,6 @@ Result<QList<Table>> readJsonTables(const QByteArray &bytes)
         if (value.isArray())
             tables += tableFromJson(value.toArray(), key);
     });
-    tables.removeIf([](const Table &table) { return table.rowCount() == 0; });
     return tables;
 }
 

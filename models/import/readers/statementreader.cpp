@@ -12,11 +12,6 @@ namespace daybook {
 
 namespace {
 
-QList<Table> tableUnlessEmpty(const Table &table)
-{
-    return table.rowCount() > 0 ? QList{table} : QList<Table>();
-}
-
 QString unescapeOfxText(QString text)
 {
     for (const auto &[entity, character] : {std::pair("&lt;"_L1, "<"_L1),
@@ -69,7 +64,7 @@ Result<QList<Table>> readOfx(const QByteArray &bytes)
         }
         line += piece.count(u'\n');
     }
-    return tableUnlessEmpty(table);
+    return QList{table};
 }
 
 Result<QList<Table>> readCamt(const QByteArray &bytes)
@@ -118,7 +113,7 @@ Result<QList<Table>> readCamt(const QByteArray &bytes)
     if (path.size() == maxDepth)
         xml.raiseError(ImportSource::tr("The elements are nested too deeply."));
     TRY(xml.status());
-    return tableUnlessEmpty(table);
+    return QList{table};
 }
 
 } // namespace daybook

@@ -4,7 +4,7 @@
 
 #include <DaybookSync/Result>
 
-// Readers for bank statements. Each returns at most one table, whose column names are those of the format.
+// Readers for bank statements. Each returns one table, whose column names are those of the format.
 
 namespace daybook {
 
