@@ -91,10 +91,8 @@ QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &
            localizedNumber(pounds.toString(), locale);
 }
 
-/// Converts \p value, a duration in the display unit of \p field.
-Result<Quantity> durationQuantity(const TrackerField &field, const Rational &value)
+Result<Quantity> durationQuantity(const Rational &seconds)
 {
-    const Rational seconds = conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
     TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(seconds.toString().toStdString()));
     return Quantity(rounded, u"s"_s);
 }
@@ -206,7 +204,7 @@ Result<Quantity> parseDuration(const TrackerField &field, const QString &text, c
             return invalid;
         value = value + Rational(*number) * Rational(sign, divisor *= 60);
     }
-    return durationQuantity(field, value);
+    return durationQuantity(conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value));
 }
 
 Result<Quantity> parseSymbol(const TrackerField &field, const QString &text, const QLocale &locale)
@@ -275,11 +273,8 @@ Result<Quantity> parseNumberOrDuration(const TrackerField &field, const QString 
         auto seconds = parseTimeSpan(trimmed, locale);
         if (!seconds)
             seconds = parseTimeUnits(trimmed);
-        if (seconds) {
-            const auto toDisplayUnit =
-                conversionBetween(u"s"_s, field.displayUnit()).value_or(UnitConversion());
-            return durationQuantity(field, toDisplayUnit(Rational(*seconds)));
-        }
+        if (seconds)
+            return durationQuantity(Rational(*seconds));
         if (text.contains(u':'))
             return parseDuration(field, trimmed, locale);
     } else if (!number) {
