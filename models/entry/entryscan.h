@@ -25,6 +25,13 @@ EntryTime decodeClock(qint64 encoded); ///< reverses encodeClock()
 /// Returns the lowest result of encodeClock() for the entries whose EntryTime::day() is \p day.
 qint64 firstClockOf(QDate day, int dayStartHour);
 
+/// Returns \p value if it is text, and otherwise an empty string.
+inline QString storedTextOf(const FieldValue &value)
+{
+    const auto *text = std::get_if<QString>(&value);
+    return text ? *text : QString();
+}
+
 /// Steps through the stored result of encodeEntryValues(), many times faster than decodeEntryValues().
 class ValueIterator
 {

@@ -18,12 +18,6 @@ namespace {
 /// The fields with which both cursors start. Each further field slows a scan down by about 10%.
 enum ReadingField { ClockField, ValuesField, ReplacedReadingsField };
 
-QString cursorText(const RecordCursor &row, int index)
-{
-    const auto *text = std::get_if<QString>(&row.value(index));
-    return text ? *text : QString();
-}
-
 bool isWithinLimits(const Reading &reading, const std::vector<PhysicalLimits> &limits)
 {
     for (size_t field = 0; field < limits.size(); ++field) {
@@ -71,7 +65,7 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
         if (!isWithinLimits(reading, m_limits))
             TRY(removeImpossibleValues(reading));
         if (hasLabel)
-            reading.label = cursorText(row, labelField);
+            reading.label = storedTextOf(row.value(labelField));
         if ((!m_label || foldCase(reading.label) == *m_label) && !visit(reading))
             return {};
     }
@@ -91,8 +85,8 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
             return valueTooLargeError();
         TRY(removeImpossibleValues(reading));
         reading.id = row.id();
-        reading.label = cursorText(row, labelField);
-        reading.note = cursorText(row, labelField + 1);
+        reading.label = storedTextOf(row.value(labelField));
+        reading.note = storedTextOf(row.value(labelField + 1));
     }
 }
 

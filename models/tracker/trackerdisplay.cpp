@@ -16,12 +16,6 @@ namespace daybook {
 
 namespace {
 
-QString storedTextOf(const FieldValue &value)
-{
-    const auto *text = std::get_if<QString>(&value);
-    return text ? *text : QString();
-}
-
 /// Converts stored values to their display units in floating point. It is thread-safe.
 class DisplayConverter
 {
