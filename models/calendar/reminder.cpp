@@ -1,6 +1,5 @@
 #include "models/calendar/reminder.h"
 
-#include "models/calendar/timeresolver.h"
 #include "models/entry/entryscan.h"
 
 namespace daybook {

@@ -38,10 +38,4 @@ std::chrono::minutes TimeResolver::offsetAtStartOf(std::chrono::sys_days day)
     return *m_dayOffsets.insert(key, queryOffset(day));
 }
 
-Instant clockTimeOf(QDate date, Milliseconds timeOfDay)
-{
-    constexpr qint64 julianDayOfEpoch = 2440588;
-    return Instant(std::chrono::days(date.toJulianDay() - julianDayOfEpoch)) + timeOfDay;
-}
-
 } // namespace daybook

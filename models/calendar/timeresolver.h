@@ -30,7 +30,4 @@ private:
     QHash<qint64, std::chrono::minutes> m_dayOffsets;
 };
 
-/// Returns the clock time \p timeOfDay on \p date. See TimeResolver.
-Instant clockTimeOf(QDate date, Milliseconds timeOfDay);
-
 } // namespace daybook

@@ -17,10 +17,6 @@ constexpr int clockShift = 13;
 constexpr qint64 hasTimeFlag = 4096;
 constexpr qint64 offsetBias = 2048;
 
-constexpr QDate firstEpochDate = QDate::fromJulianDay(2440588);
-
-Instant midnightInUtc(QDate date) { return Instant(std::chrono::days(firstEpochDate.daysTo(date))); }
-
 /// Removes \p prefix from \p text. Returns false if the text does not start with it.
 Q_ALWAYS_INLINE bool takePrefix(std::string_view &text, std::string_view prefix)
 {
@@ -62,7 +58,7 @@ Instant clockOf(const EntryTime &time)
 {
     if (const auto &exact = time.time())
         return exact->instant + exact->utcOffset;
-    return midnightInUtc(time.date().addDays(1)) - Milliseconds(1);
+    return clockTimeOf(time.date().addDays(1)) - Milliseconds(1);
 }
 
 qint64 encodeClock(const EntryTime &time)
@@ -77,15 +73,14 @@ EntryTime decodeClock(qint64 encoded)
 {
     const Instant clock = fromEpochMilliseconds(encoded >> clockShift);
     if ((encoded & hasTimeFlag) == 0)
-        return firstEpochDate.addDays(
-            std::chrono::floor<std::chrono::days>(clock).time_since_epoch().count());
+        return EntryTime(OffsetDateTime{clock, {}}).date();
     const std::chrono::minutes offset((encoded & (hasTimeFlag - 1)) - offsetBias);
     return OffsetDateTime{clock - offset, offset};
 }
 
 qint64 firstClockOf(QDate day, int dayStartHour)
 {
-    return toEpochMilliseconds(midnightInUtc(day) + std::chrono::hours(dayStartHour)) << clockShift;
+    return toEpochMilliseconds(clockTimeOf(day, std::chrono::hours(dayStartHour))) << clockShift;
 }
 
 ValueIterator::ValueIterator(const FieldValue &values)

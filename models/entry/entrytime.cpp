@@ -46,4 +46,9 @@ qint64 EntryTime::sortKey() const
 
 QDebug operator<<(QDebug debug, const EntryTime &time) { return debug << time.toString(); }
 
+Instant clockTimeOf(QDate date, Milliseconds timeOfDay)
+{
+    return Instant(std::chrono::days(QDate::fromJulianDay(epochJulianDay).daysTo(date))) + timeOfDay;
+}
+
 } // namespace daybook

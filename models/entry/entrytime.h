@@ -40,4 +40,7 @@ private:
 
 QDebug operator<<(QDebug debug, const EntryTime &time);
 
+/// Returns the instant at which a clock in UTC shows \p timeOfDay on \p date.
+Instant clockTimeOf(QDate date, Milliseconds timeOfDay = {});
+
 } // namespace daybook

@@ -205,8 +205,8 @@ std::optional<ValidationError> addValues(const ReadingRequest &request, const Tr
 
 Result<void> checkReadingTime(const EntryTime &recordedAt, Instant now)
 {
-    const std::chrono::sys_days midnight(std::chrono::days(QDate(1970, 1, 1).daysTo(recordedAt.date())));
-    const Instant instant = recordedAt.time().value_or(OffsetDateTime{midnight}).instant;
+    const Instant instant =
+        recordedAt.time().value_or(OffsetDateTime{clockTimeOf(recordedAt.date())}).instant;
     if (instant > now + maxReadingLead)
         return Error{ErrorKind::InvalidTime,
                      u"is more than %1 days in the future; check the clock of the sender"_s.arg(
