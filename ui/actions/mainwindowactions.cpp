@@ -30,10 +30,11 @@ bool describesTracker(const QString &collection)
            collection == recurrenceCollection().name;
 }
 
-QAction *createAction(QMainWindow *window, const char *icon, const QString &text, const QString &toolTip,
-                      const QKeySequence &shortcut = {})
+QAction *createAction(QMainWindow *window, const char *name, const char *icon, const QString &text,
+                      const QString &toolTip, const QKeySequence &shortcut = {})
 {
     auto *action = new QAction(text, window);
+    action->setObjectName(QLatin1StringView(name));
     if (*icon)
         action->setIcon(themedIcon(QLatin1StringView(icon)));
     action->setShortcut(shortcut);
@@ -42,164 +43,165 @@ QAction *createAction(QMainWindow *window, const char *icon, const QString &text
     return action;
 }
 
+/// Returns the menu texts for undoing and for redoing a change.
+std::pair<QString, QString> undoAndRedoTexts(const std::optional<MutationKind> &kind,
+                                             const QString &collection)
+{
+    if (!kind)
+        return {Menus::tr("&Undo"), Menus::tr("&Redo")};
+    if (kind == MutationKind::BulkInsert)
+        return {Menus::tr("&Undo Import"), Menus::tr("&Redo Import")};
+    if (describesTracker(collection))
+        return {Menus::tr("&Undo Tracker Change"), Menus::tr("&Redo Tracker Change")};
+    if (collection == settingCollection().name)
+        return {Menus::tr("&Undo Settings Change"), Menus::tr("&Redo Settings Change")};
+    if (kind == MutationKind::Add)
+        return {Menus::tr("&Undo Add"), Menus::tr("&Redo Add")};
+    if (kind == MutationKind::Edit)
+        return {Menus::tr("&Undo Edit"), Menus::tr("&Redo Edit")};
+    return {Menus::tr("&Undo Delete"), Menus::tr("&Redo Delete")};
+}
+
 } // namespace
 
 QString undoText(const std::optional<MutationKind> &kind, const QString &collection)
 {
-    if (!kind)
-        return Menus::tr("&Undo");
-    if (kind != MutationKind::BulkInsert && describesTracker(collection))
-        return Menus::tr("&Undo Tracker Change");
-    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
-        return Menus::tr("&Undo Settings Change");
-    switch (*kind) {
-    case MutationKind::Add: return Menus::tr("&Undo Add");
-    case MutationKind::Edit: return Menus::tr("&Undo Edit");
-    case MutationKind::BulkInsert: return Menus::tr("&Undo Import");
-    case MutationKind::Delete: break;
-    }
-    return Menus::tr("&Undo Delete");
+    return undoAndRedoTexts(kind, collection).first;
 }
 
 QString redoText(const std::optional<MutationKind> &kind, const QString &collection)
 {
-    if (!kind)
-        return Menus::tr("&Redo");
-    if (kind != MutationKind::BulkInsert && describesTracker(collection))
-        return Menus::tr("&Redo Tracker Change");
-    if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
-        return Menus::tr("&Redo Settings Change");
-    switch (*kind) {
-    case MutationKind::Add: return Menus::tr("&Redo Add");
-    case MutationKind::Edit: return Menus::tr("&Redo Edit");
-    case MutationKind::BulkInsert: return Menus::tr("&Redo Import");
-    case MutationKind::Delete: break;
-    }
-    return Menus::tr("&Redo Delete");
+    return undoAndRedoTexts(kind, collection).second;
 }
 
 MainWindowActions::MainWindowActions(QMainWindow *window)
-    : newEntry(createAction(window, "add", Menus::tr("&New Entry"), Menus::tr("Enter a new value"),
-                            QKeySequence::New)),
-      enterDays(createAction(window, "", Menus::tr("Enter Past &Days…"),
+    : newEntry(createAction(window, "newEntryAction", "add", Menus::tr("&New Entry"),
+                            Menus::tr("Enter a new value"), QKeySequence::New)),
+      enterDays(createAction(window, "enterDaysAction", "", Menus::tr("Enter Past &Days…"),
                              Menus::tr("Type the values of several days in a grid"),
                              Qt::CTRL | Qt::SHIFT | Qt::Key_D)),
-      importEntries(createAction(window, "", Menus::tr("&Import…"), Menus::tr("Import entries from a file"),
-                                 Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
-      exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export entries to a file"),
-                                 Qt::CTRL | Qt::SHIFT | Qt::Key_E)),
-      report(createAction(window, "", Menus::tr("Re&port…"),
+      importEntries(createAction(window, "importEntriesAction", "", Menus::tr("&Import…"),
+                                 Menus::tr("Import entries from a file"), Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
+      exportEntries(createAction(window, "exportEntriesAction", "", Menus::tr("&Export…"),
+                                 Menus::tr("Export entries to a file"), Qt::CTRL | Qt::SHIFT | Qt::Key_E)),
+      report(createAction(window, "reportAction", "", Menus::tr("Re&port…"),
                           Menus::tr("Print a report or save it as a PDF file"), QKeySequence::Print)),
-      backUp(createAction(window, "", Menus::tr("&Back Up…"),
+      backUp(createAction(window, "backUpAction", "", Menus::tr("&Back Up…"),
                           Menus::tr("Save a backup of the current account"))),
-      restore(createAction(window, "", Menus::tr("&Restore…"),
+      restore(createAction(window, "restoreAction", "", Menus::tr("&Restore…"),
                            Menus::tr("Restore entries from a backup or snapshot"))),
-      quit(createAction(window, "", Menus::tr("&Quit"), Menus::tr("Quit Daybook"), Qt::CTRL | Qt::Key_Q)),
-      undo(createAction(window, "undo", undoText({}), Menus::tr("Undo the last action"),
+      quit(createAction(window, "quitAction", "", Menus::tr("&Quit"), Menus::tr("Quit Daybook"),
+                        Qt::CTRL | Qt::Key_Q)),
+      undo(createAction(window, "undoAction", "undo", undoText({}), Menus::tr("Undo the last action"),
                         Qt::CTRL | Qt::Key_Z)),
-      redo(createAction(window, "redo", redoText({}), Menus::tr("Redo the last undone action"),
+      redo(createAction(window, "redoAction", "redo", redoText({}), Menus::tr("Redo the last undone action"),
                         Qt::CTRL | Qt::SHIFT | Qt::Key_Z)),
-      copyEntries(createAction(window, "copy", Menus::tr("&Copy Entries"),
+      copyEntries(createAction(window, "copyEntriesAction", "copy", Menus::tr("&Copy Entries"),
                                Menus::tr("Copy the selected entries as rows for a spreadsheet"),
                                QKeySequence::Copy)),
-      pasteEntries(createAction(window, "", Menus::tr("&Paste Entries…"),
+      pasteEntries(createAction(window, "pasteEntriesAction", "", Menus::tr("&Paste Entries…"),
                                 Menus::tr("Preview the rows on the clipboard and import them"),
                                 QKeySequence::Paste)),
-      find(createAction(window, "search", Menus::tr("&Find"), Menus::tr("Search the entries"),
+      find(createAction(window, "findAction", "search", Menus::tr("&Find"), Menus::tr("Search the entries"),
                         QKeySequence::Find)),
-      settings(createAction(window, "", Menus::tr("&Settings…"),
+      settings(createAction(window, "settingsAction", "", Menus::tr("&Settings…"),
                             Menus::tr("Change the settings of this device and of the account"),
                             Qt::CTRL | Qt::Key_Comma)),
-      edit(createAction(window, "edit", Menus::tr("&Edit…"), Menus::tr("Edit the selected entry"),
-                        Qt::Key_F2)),
-      remove(createAction(window, "delete", Menus::tr("&Delete"), Menus::tr("Delete the selected entries"),
-                          QKeySequence::Delete)),
-      undoDeletion(
-          createAction(window, "undo", Menus::tr("Undo Dele&tion"), Menus::tr("Restore the deleted entry"))),
-      recentlyDeleted(createAction(window, "", Menus::tr("Rece&ntly Deleted…"),
+      edit(createAction(window, "editAction", "edit", Menus::tr("&Edit…"),
+                        Menus::tr("Edit the selected entry"), Qt::Key_F2)),
+      remove(createAction(window, "removeAction", "delete", Menus::tr("&Delete"),
+                          Menus::tr("Delete the selected entries"), QKeySequence::Delete)),
+      undoDeletion(createAction(window, "undoDeletionAction", "undo", Menus::tr("Undo Dele&tion"),
+                                Menus::tr("Restore the deleted entry"))),
+      recentlyDeleted(createAction(window, "recentlyDeletedAction", "", Menus::tr("Rece&ntly Deleted…"),
                                    Menus::tr("Restore entries that were deleted in the last 30 days"))),
-      moveToTracker(createAction(window, "", Menus::tr("&Move to Tracker…"),
+      moveToTracker(createAction(window, "moveToTrackerAction", "", Menus::tr("&Move to Tracker…"),
                                  Menus::tr("Move the selected entries to another tracker"),
                                  Qt::CTRL | Qt::Key_M)),
-      changeLabel(createAction(window, "", Menus::tr("Change &Label…"),
+      changeLabel(createAction(window, "changeLabelAction", "", Menus::tr("Change &Label…"),
                                Menus::tr("Change the label of the selected entries"), Qt::CTRL | Qt::Key_L)),
       correctUnit(
-          createAction(window, "", Menus::tr("Correct the &Unit…"),
+          createAction(window, "correctUnitAction", "", Menus::tr("Correct the &Unit…"),
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
       markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
-      recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
+      recurringEntries(createAction(window, "recurringEntriesAction", "", Menus::tr("Recurr&ing Entries…"),
                                     Menus::tr("List entries as due on a schedule, such as the rent"))),
-      labelBudgets(createAction(window, "", Menus::tr("&Budgets by Label…"),
+      labelBudgets(createAction(window, "labelBudgetsAction", "", Menus::tr("&Budgets by Label…"),
                                 Menus::tr("Limit the spending with a label, such as groceries"))),
-      prices(createAction(window, "", Menus::tr("&Prices…"),
+      prices(createAction(window, "pricesAction", "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
-      compare(createAction(window, "", Menus::tr("&Compare…"),
+      compare(createAction(window, "compareAction", "", Menus::tr("&Compare…"),
                            Menus::tr("See whether two fields vary together"))),
-      resolveConflict(createAction(window, "conflict", Menus::tr("Resolve &Conflict…"),
-                                   Menus::tr("Compare both versions and choose which to keep"),
-                                   Qt::CTRL | Qt::Key_J)),
-      retry(createAction(window, "sync-now", Menus::tr("&Retry Now"),
+      resolveConflict(
+          createAction(window, "resolveConflictAction", "conflict", Menus::tr("Resolve &Conflict…"),
+                       Menus::tr("Compare both versions and choose which to keep"), Qt::CTRL | Qt::Key_J)),
+      retry(createAction(window, "retryAction", "sync-now", Menus::tr("&Retry Now"),
                          Menus::tr("Send the change immediately"), Qt::CTRL | Qt::Key_R)),
-      sendAsNew(createAction(window, "send-as-new", Menus::tr("Send as &New"),
+      sendAsNew(createAction(window, "sendAsNewAction", "send-as-new", Menus::tr("Send as &New"),
                              Menus::tr("Send the entry again as a new operation"),
                              Qt::CTRL | Qt::SHIFT | Qt::Key_N)),
-      discard(createAction(window, "discard", Menus::tr("D&iscard Change…"),
+      discard(createAction(window, "discardAction", "discard", Menus::tr("D&iscard Change…"),
                            Menus::tr("Discard the unsynced change"), Qt::CTRL | Qt::Key_D)),
       copyDetails(
-          createAction(window, "copy", Menus::tr("Cop&y Details"),
+          createAction(window, "copyDetailsAction", "copy", Menus::tr("Cop&y Details"),
                        Menus::tr("Copy IDs, times and error codes, without the contents of the entry"),
                        Qt::CTRL | Qt::SHIFT | Qt::Key_C)),
-      syncDetails(createAction(window, "question", Menus::tr("Sync &Details"),
+      syncDetails(createAction(window, "syncDetailsAction", "question", Menus::tr("Sync &Details"),
                                Menus::tr("Show the sync state and history of the selected entry"),
                                Qt::Key_F4)),
-      chart(createAction(window, "chart", Menus::tr("C&hart"), Menus::tr("Show or hide the chart"),
-                         Qt::Key_F6)),
-      sidebar(createAction(window, "sidebar", Menus::tr("Go to Side&bar"),
+      chart(createAction(window, "chartAction", "chart", Menus::tr("C&hart"),
+                         Menus::tr("Show or hide the chart"), Qt::Key_F6)),
+      sidebar(createAction(window, "sidebarAction", "sidebar", Menus::tr("Go to Side&bar"),
                            Menus::tr("Choose a page or a tracker"), Qt::Key_F9)),
-      previousPeriod(
-          createAction(window, "previous", Menus::tr("P&revious Period"), {}, Qt::ALT | Qt::Key_Left)),
-      nextPeriod(createAction(window, "next", Menus::tr("Ne&xt Period"), {}, Qt::ALT | Qt::Key_Right)),
-      today(createAction(window, "", Menus::tr("Current Period"), {}, Qt::ALT | Qt::Key_Home)),
-      goToMonth(createAction(window, "", Menus::tr("&Go to Month…"), {}, Qt::CTRL | Qt::Key_G)),
-      syncNow(createAction(window, "sync-now", Menus::tr("&Sync Now"),
+      previousPeriod(createAction(window, "previousPeriodAction", "previous", Menus::tr("P&revious Period"),
+                                  {}, Qt::ALT | Qt::Key_Left)),
+      nextPeriod(createAction(window, "nextPeriodAction", "next", Menus::tr("Ne&xt Period"), {},
+                              Qt::ALT | Qt::Key_Right)),
+      today(createAction(window, "todayAction", "", Menus::tr("Current Period"), {}, Qt::ALT | Qt::Key_Home)),
+      goToMonth(
+          createAction(window, "goToMonthAction", "", Menus::tr("&Go to Month…"), {}, Qt::CTRL | Qt::Key_G)),
+      syncNow(createAction(window, "syncNowAction", "sync-now", Menus::tr("&Sync Now"),
                            Menus::tr("Send and receive changes immediately"), Qt::Key_F5)),
-      workOffline(createAction(window, "work-offline", Menus::tr("Work &Offline"),
+      workOffline(createAction(window, "workOfflineAction", "work-offline", Menus::tr("Work &Offline"),
                                Menus::tr("Stop syncing until this option is turned off"),
                                Qt::CTRL | Qt::SHIFT | Qt::Key_O)),
-      compareWithServer(createAction(window, "verify", Menus::tr("Co&mpare with Server…"),
+      compareWithServer(createAction(window, "compareWithServerAction", "verify",
+                                     Menus::tr("Co&mpare with Server…"),
                                      Menus::tr("Check that the server has all synced entries"))),
-      syncInspector(createAction(window, "faults", Menus::tr("Sync Ins&pector"),
+      syncInspector(createAction(window, "syncInspectorAction", "faults", Menus::tr("Sync Ins&pector"),
                                  Menus::tr("Watch the queue and the traffic, and simulate network faults"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_L)),
-      signIn(createAction(window, "sign-in", Menus::tr("Sign &In…"), Menus::tr("Sign in to a sync server"))),
-      signOut(createAction(window, "sign-out", Menus::tr("Sign &Out…"),
+      signIn(createAction(window, "signInAction", "sign-in", Menus::tr("Sign &In…"),
+                          Menus::tr("Sign in to a sync server"))),
+      signOut(createAction(window, "signOutAction", "sign-out", Menus::tr("Sign &Out…"),
                            Menus::tr("Sign out of the sync server"))),
       switchAccount(createAction(
-          window, "", Menus::tr("S&witch Account…"),
+          window, "switchAccountAction", "", Menus::tr("S&witch Account…"),
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
-      changePassword(createAction(window, "", Menus::tr("Change &Password…"),
+      changePassword(createAction(window, "changePasswordAction", "", Menus::tr("Change &Password…"),
                                   Menus::tr("Change the password and sign out the other devices"))),
       deleteAccount(
-          createAction(window, "", Menus::tr("De&lete Account…"),
+          createAction(window, "deleteAccountAction", "", Menus::tr("De&lete Account…"),
                        Menus::tr("Permanently delete this account and its entries from the server"))),
-      addComputer(createAction(window, "", Menus::tr("Add Comp&uter…"),
+      addComputer(createAction(window, "addComputerAction", "", Menus::tr("Add Comp&uter…"),
                                Menus::tr("Show a link that signs in another computer"))),
-      addPhone(createAction(window, "", Menus::tr("Add P&hone…"),
+      addPhone(createAction(window, "addPhoneAction", "", Menus::tr("Add P&hone…"),
                             Menus::tr("Record entries in the browser of a phone"))),
-      credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
+      credentials(createAction(window, "credentialsAction", "", Menus::tr("&Devices and API Tokens…"),
                                Menus::tr("Review and revoke the access to this account"))),
-      changeServer(createAction(window, "", Menus::tr("Change Server &Address…"),
+      changeServer(createAction(window, "changeServerAction", "", Menus::tr("Change Server &Address…"),
                                 Menus::tr("Keep syncing this account after its server has moved"))),
       moveLocalEntries(createAction(
-          window, "", Menus::tr("&Move Local Entries to Account…"),
+          window, "moveLocalEntriesAction", "", Menus::tr("&Move Local Entries to Account…"),
           Menus::tr("Move entries that have no account, or whose account was replaced, to this account"))),
-      certificate(createAction(window, "session", Menus::tr("Server &Certificate…"),
+      certificate(createAction(window, "certificateAction", "session", Menus::tr("Server &Certificate…"),
                                Menus::tr("Review the untrusted server certificate"))),
-      userGuide(createAction(window, "", Menus::tr("&User Guide"), {}, Qt::Key_F1)),
-      about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
-      pages{createAction(window, "", Menus::tr("&Today"), {}, Qt::CTRL | Qt::Key_0),
-            createAction(window, "", Menus::tr("&All Entries"), {}, Qt::CTRL | Qt::Key_1),
-            createAction(window, "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2)},
+      userGuide(createAction(window, "userGuideAction", "", Menus::tr("&User Guide"), {}, Qt::Key_F1)),
+      about(createAction(window, "aboutAction", "", Menus::tr("&About Daybook"),
+                         Menus::tr("Show the version of Daybook"))),
+      pages{createAction(window, "todayPageAction", "", Menus::tr("&Today"), {}, Qt::CTRL | Qt::Key_0),
+            createAction(window, "allEntriesAction", "", Menus::tr("&All Entries"), {}, Qt::CTRL | Qt::Key_1),
+            createAction(window, "notSyncedAction", "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2)},
       columnsMenu(new QMenu(Menus::tr("C&olumns"), window))
 {
     undo->setAutoRepeat(false); // The user must be able to read the effect of each step.
@@ -219,86 +221,22 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     syncInspector->setIconText(Menus::tr("Sync Inspector"));
     sidebar->setIconText(Menus::tr("Sidebar"));
     signIn->setIconText(Menus::tr("Sign In…"));
-    const auto addKind = [&](PaymentKind kind, const QString &name, const QString &text,
+    const auto addKind = [&](PaymentKind kind, const char *name, const QString &text,
                              const QString &toolTip) {
-        QAction *action = createAction(window, "", text, toolTip);
-        action->setObjectName(name);
+        QAction *action = createAction(window, name, "", text, toolTip);
         action->setData(int(kind));
         markAsMenu->addAction(action);
     };
-    addKind(PaymentKind::Income, u"markAsIncomeAction"_s, Menus::tr("&Income"),
+    addKind(PaymentKind::Income, "markAsIncomeAction", Menus::tr("&Income"),
             Menus::tr("Count the selected entries as income instead of spending"));
-    addKind(PaymentKind::Refund, u"markAsRefundAction"_s, Menus::tr("&Refund"),
+    addKind(PaymentKind::Refund, "markAsRefundAction", Menus::tr("&Refund"),
             Menus::tr("Subtract the selected entries from the spending"));
-    addKind(PaymentKind::Spending, u"markAsSpendingAction"_s, Menus::tr("&Spending"),
+    addKind(PaymentKind::Spending, "markAsSpendingAction", Menus::tr("&Spending"),
             Menus::tr("Add the selected entries to the spending"));
 
-    setObjectNames();
-    addMenus(window);
-}
-
-void MainWindowActions::setObjectNames() const
-{
-    newEntry->setObjectName(u"newEntryAction"_s);
-    enterDays->setObjectName(u"enterDaysAction"_s);
     markAsMenu->setObjectName(u"markAsMenu"_s);
-    recurringEntries->setObjectName(u"recurringEntriesAction"_s);
-    labelBudgets->setObjectName(u"labelBudgetsAction"_s);
-    prices->setObjectName(u"pricesAction"_s);
-    compare->setObjectName(u"compareAction"_s);
-    importEntries->setObjectName(u"importEntriesAction"_s);
-    exportEntries->setObjectName(u"exportEntriesAction"_s);
-    backUp->setObjectName(u"backUpAction"_s);
-    restore->setObjectName(u"restoreAction"_s);
-    quit->setObjectName(u"quitAction"_s);
-    report->setObjectName(u"reportAction"_s);
-    settings->setObjectName(u"settingsAction"_s);
-    moveToTracker->setObjectName(u"moveToTrackerAction"_s);
-    changeLabel->setObjectName(u"changeLabelAction"_s);
-    correctUnit->setObjectName(u"correctUnitAction"_s);
-    undo->setObjectName(u"undoAction"_s);
-    redo->setObjectName(u"redoAction"_s);
-    copyEntries->setObjectName(u"copyEntriesAction"_s);
-    pasteEntries->setObjectName(u"pasteEntriesAction"_s);
-    find->setObjectName(u"findAction"_s);
-    edit->setObjectName(u"editAction"_s);
-    remove->setObjectName(u"removeAction"_s);
-    undoDeletion->setObjectName(u"undoDeletionAction"_s);
-    recentlyDeleted->setObjectName(u"recentlyDeletedAction"_s);
-    resolveConflict->setObjectName(u"resolveConflictAction"_s);
-    retry->setObjectName(u"retryAction"_s);
-    sendAsNew->setObjectName(u"sendAsNewAction"_s);
-    discard->setObjectName(u"discardAction"_s);
-    copyDetails->setObjectName(u"copyDetailsAction"_s);
-    syncDetails->setObjectName(u"syncDetailsAction"_s);
-    chart->setObjectName(u"chartAction"_s);
-    sidebar->setObjectName(u"sidebarAction"_s);
-    previousPeriod->setObjectName(u"previousPeriodAction"_s);
-    nextPeriod->setObjectName(u"nextPeriodAction"_s);
-    today->setObjectName(u"todayAction"_s);
-    goToMonth->setObjectName(u"goToMonthAction"_s);
-    syncNow->setObjectName(u"syncNowAction"_s);
-    workOffline->setObjectName(u"workOfflineAction"_s);
-    compareWithServer->setObjectName(u"compareWithServerAction"_s);
-    syncInspector->setObjectName(u"syncInspectorAction"_s);
-    signIn->setObjectName(u"signInAction"_s);
-    signOut->setObjectName(u"signOutAction"_s);
-    switchAccount->setObjectName(u"switchAccountAction"_s);
-    changePassword->setObjectName(u"changePasswordAction"_s);
-    deleteAccount->setObjectName(u"deleteAccountAction"_s);
-    addComputer->setObjectName(u"addComputerAction"_s);
-    addPhone->setObjectName(u"addPhoneAction"_s);
-    credentials->setObjectName(u"credentialsAction"_s);
-    changeServer->setObjectName(u"changeServerAction"_s);
-    moveLocalEntries->setObjectName(u"moveLocalEntriesAction"_s);
-    certificate->setObjectName(u"certificateAction"_s);
-    userGuide->setObjectName(u"userGuideAction"_s);
-    about->setObjectName(u"aboutAction"_s);
     columnsMenu->setObjectName(u"columnsMenu"_s);
-    using enum Destination::Page;
-    pageAction(Today)->setObjectName(u"todayPageAction"_s);
-    pageAction(AllEntries)->setObjectName(u"allEntriesAction"_s);
-    pageAction(NotSynced)->setObjectName(u"notSyncedAction"_s);
+    addMenus(window);
 }
 
 void MainWindowActions::addMenus(QMainWindow *window)

@@ -95,7 +95,6 @@ struct MainWindowActions
     QMenu *viewMenu = nullptr;
 
 private:
-    void setObjectNames() const;
     void addMenus(QMainWindow *window);
 };
 
