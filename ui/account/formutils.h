@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QString>
+#include <DaybookSync/AccountError>
 
 class QDialog;
 class QLineEdit;
@@ -12,8 +12,7 @@ class InlineMessage;
 /// A translated error message for an account dialog, and the input field that caused the error.
 struct FormError
 {
-    /// In ChangePasswordDialog, Password is the new password.
-    enum class Field { None, Username, DisplayName, Password, CurrentPassword, TokenName };
+    using Field = AccountError::Field;
 
     QString text;
     Field field = Field::None;

@@ -19,19 +19,6 @@ struct AccountErrorText
     Q_DECLARE_TR_FUNCTIONS(AccountErrorText)
 };
 
-FormError::Field toFormField(AccountError::Field field)
-{
-    switch (field) {
-    case AccountError::Field::Username: return FormError::Field::Username;
-    case AccountError::Field::DisplayName: return FormError::Field::DisplayName;
-    case AccountError::Field::Password: return FormError::Field::Password;
-    case AccountError::Field::CurrentPassword: return FormError::Field::CurrentPassword;
-    case AccountError::Field::TokenName: return FormError::Field::TokenName;
-    case AccountError::Field::None: break;
-    }
-    return FormError::Field::None;
-}
-
 QString invalidFieldText(const AccountError &error)
 {
     if (error.code == "USERNAME_TAKEN"_L1)
@@ -53,7 +40,7 @@ FormError toFormError(const AccountError &error)
             "The server at this address does not have the key in the link, so your password was not sent. "
             "Get a new link from the server or from a signed-in computer.")};
     switch (error.reason) {
-    case AccountError::Reason::InvalidField: return {invalidFieldText(error), toFormField(error.field)};
+    case AccountError::Reason::InvalidField: return {invalidFieldText(error), error.field};
     case AccountError::Reason::RateLimited:
         if (!error.retryAfter)
             return {AccountErrorText::tr("There have been too many attempts. Try again later.")};

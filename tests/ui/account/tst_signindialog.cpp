@@ -138,7 +138,7 @@ private Q_SLOTS:
             };
             return top(above) < top("errorMessage") && top("errorMessage") < top(below);
         };
-        using enum FormError::Field;
+        using enum AccountError::Field;
         QVERIFY(showsErrorBetween(Username, "usernameEdit", "displayNameEdit"));
         QVERIFY(showsErrorBetween(DisplayName, "displayNameEdit", "passwordEdit"));
         QVERIFY(showsErrorBetween(Password, "passwordEdit", "confirmationEdit"));
