@@ -1,7 +1,6 @@
 #include "app/controllers/account/accountcontroller.h"
 
 #include "app/controllers/preferences.h"
-#include "app/profile/accountregistry.h"
 #include "ui/account/accountprompts.h"
 #include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -19,7 +18,6 @@ AccountController::AccountController(ProfilePaths paths, Preferences &preference
     : m_paths(std::move(paths)),
       m_preferences(preferences),
       m_database(database),
-      m_leaveConfirmation(window.leaveConfirmation()),
       m_message(window.message()),
       m_window(window),
       m_transfer(m_paths),
@@ -39,7 +37,7 @@ void AccountController::startMaintenance()
 void AccountController::reload()
 {
     const Account previous = account();
-    const int inputCount = m_leaveConfirmation.unsavedInputCount();
+    const int inputCount = m_window.leaveConfirmation().unsavedInputCount();
     if (const auto reloaded = m_database.reload(); !reloaded)
         Q_EMIT failed(reloaded.error());
     if (account().id != previous.id)
@@ -47,25 +45,17 @@ void AccountController::reload()
     else if (hasLocalRecords())
         updateLocalEntryCount();
     // The notice must not reveal the input or the name of the previous account.
-    if (account() != previous && m_leaveConfirmation.unsavedInputCount() < inputCount)
+    if (account() != previous && m_window.leaveConfirmation().unsavedInputCount() < inputCount)
         m_message.showWarning(tr("Another program changed the account, so the unsaved input was discarded."));
 }
 
 void AccountController::updateLocalEntryCount()
 {
-    m_localEntryCount = 0;
-    m_localRecordCount = 0;
-    m_hasReplacedEntries = false;
-    m_sources.clear();
-    m_signedOutAccounts.clear();
+    m_summary = {};
     // Counting can be slow, and without an account there is nowhere to move the entries.
     if (!account().isLocalOnly()) {
         if (const auto summary = profileSummary(m_paths)) {
-            m_localEntryCount = summary->localEntryCount;
-            m_localRecordCount = summary->localRecordCount;
-            m_hasReplacedEntries = summary->hasReplacedEntries;
-            m_sources = summary->sources;
-            m_signedOutAccounts = summary->signedOutAccounts;
+            m_summary = *summary;
             // Some entries that the user declined to move no longer exist. Lower the stored count, so that
             // new local entries cause a prompt.
             if (offeredCount() < m_preferences.declinedLocalEntryCount())
@@ -137,7 +127,7 @@ void AccountController::connectLocalEntries(const MainWindowActions &actions)
     });
     connect(&m_transfer, &AccountTransferJob::moveProgressChanged, this, [this](qint64 recordCount) {
         if (m_moveProgress && hasLocalRecords())
-            m_moveProgress->setFraction(double(recordCount) / double(m_localRecordCount));
+            m_moveProgress->setFraction(double(recordCount) / double(m_summary.localRecordCount));
     });
 }
 
@@ -199,7 +189,7 @@ void AccountController::promptAboutLocalData(DefaultChoice defaultChoice)
         return;
     if (offeredCount() > m_preferences.declinedLocalEntryCount())
         askAboutLocalEntries(defaultChoice);
-    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
+    for (const SignedOutAccount &summary : std::as_const(m_summary.signedOutAccounts)) {
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
             warnAboutOrphanedAccount(summary);
     }
@@ -211,8 +201,9 @@ void AccountController::askAboutLocalEntries(DefaultChoice defaultChoice)
         return;
     const bool movesByDefault = defaultChoice == DefaultChoice::Move;
     openLocalEntriesPrompt(
-        &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
-        [this, sources = m_sources] { Q_EMIT moveConfirmed(sources); },
+        &m_window,
+        {account().username, m_summary.localEntryCount, m_summary.hasReplacedEntries, movesByDefault},
+        [this, sources = m_summary.sources] { Q_EMIT moveConfirmed(sources); },
         [this] { m_preferences.setDeclinedLocalEntryCount(offeredCount()); });
 }
 
@@ -221,7 +212,7 @@ void AccountController::askAboutLocalEntries(DefaultChoice defaultChoice)
 /// signed in, is offered for upload.
 void AccountController::offerToReplaceAccounts(AccountId previous)
 {
-    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
+    for (const SignedOutAccount &summary : std::as_const(m_summary.signedOutAccounts)) {
         if (summary.transferCommand.isEmpty())
             continue;
         if (summary.account.id == previous)
@@ -297,7 +288,7 @@ void AccountController::showMoveProgress()
 /// if there are no entries, so that they are still offered.
 qint64 AccountController::offeredCount() const
 {
-    return m_localEntryCount > 0 ? m_localEntryCount : m_localRecordCount;
+    return m_summary.localEntryCount > 0 ? m_summary.localEntryCount : m_summary.localRecordCount;
 }
 
 Account AccountController::account() const { return m_database.internals().account(); }

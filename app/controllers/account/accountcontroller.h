@@ -2,8 +2,8 @@
 
 #include "app/controllers/account/dataremovalcontroller.h"
 #include "app/jobs/accounttransferjob.h"
+#include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
-#include "models/entry/signedoutaccount.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/AccountManager>
@@ -13,7 +13,6 @@
 namespace daybook {
 
 class Database;
-class LeaveConfirmation;
 class MainWindow;
 class Preferences;
 class ProgressDialog;
@@ -61,9 +60,9 @@ public:
     void finishPendingSignOut() { m_transfer.finishExport(); }
 
     /// Returns the number of local entries, or 0 if no user is signed in.
-    qint64 localEntryCount() const { return m_localEntryCount; }
+    qint64 localEntryCount() const { return m_summary.localEntryCount; }
     /// Returns true if a user is signed in and there are local entries, trackers or settings.
-    bool hasLocalRecords() const { return m_localRecordCount > 0; }
+    bool hasLocalRecords() const { return m_summary.localRecordCount > 0; }
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
     /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
@@ -97,18 +96,13 @@ private:
     ProfilePaths m_paths;
     Preferences &m_preferences;
     Database &m_database;
-    const LeaveConfirmation &m_leaveConfirmation;
     ResultMessage &m_message;
-    QWidget &m_window;
+    MainWindow &m_window;
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     DialogPointer<ProgressDialog> m_moveProgress;
     DialogPointer<ProgressDialog> m_signOutProgress;
-    qint64 m_localEntryCount = 0;
-    qint64 m_localRecordCount = 0;
-    bool m_hasReplacedEntries = false;
-    QList<AccountId> m_sources;                  ///< the accounts of the counted local entries
-    QList<SignedOutAccount> m_signedOutAccounts; ///< Updated together with the local entry count.
+    ProfileSummary m_summary; ///< Empty if no user is signed in. See updateLocalEntryCount().
 };
 
 } // namespace daybook
