@@ -23,10 +23,6 @@ SignInController::SignInController(ProfilePaths paths, Database &database, MainW
                                    AccountController &accounts)
     : m_paths(std::move(paths)),
       m_database(database),
-      m_state(window.state()),
-      m_browser(window.browser()),
-      m_leaveConfirmation(window.leaveConfirmation()),
-      m_message(window.message()),
       m_window(window),
       m_accounts(accounts)
 {
@@ -35,24 +31,25 @@ SignInController::SignInController(ProfilePaths paths, Database &database, MainW
     connect(actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(actions.changeServer, &QAction::triggered, this, &SignInController::changeServer);
     connect(actions.certificate, &QAction::triggered, this,
-            [this] { askAboutCertificate(m_state.status().service.untrustedCertificate.value()); });
+            [this] { askAboutCertificate(m_window.state().status().service.untrustedCertificate.value()); });
 }
 
 void SignInController::signIn(const Account &account)
 {
-    if (m_state.status().isTemporaryProfile)
-        return m_message.showError(tr("A temporary profile cannot sign in. Sign in from the main window."));
+    if (m_window.state().status().isTemporaryProfile)
+        return m_window.message().showError(
+            tr("A temporary profile cannot sign in. Sign in from the main window."));
     // The user may sign in to another account, which discards the input unless it belongs to no account.
     using enum LeaveConfirmation::Input;
     const auto input = m_database.internals().account().isLocalOnly() ? Kept : Discarded;
-    m_leaveConfirmation.confirm(
+    m_window.leaveConfirmation().confirm(
         tr("Sign in now? Switching to another account discards unsaved input."), tr("Sign &In"),
         [this, account] { openDialog(account); }, input);
 }
 
 void SignInController::changeServer()
 {
-    m_leaveConfirmation.confirm(tr("Change the server address now?"), tr("&Change Address"), [this] {
+    m_window.leaveConfirmation().confirm(tr("Change the server address now?"), tr("&Change Address"), [this] {
         if (m_dialog || !m_accounts.prepareAccountChange())
             return;
         createDialog(m_database.internals().account(), false);
@@ -66,10 +63,10 @@ void SignInController::openDialog(const Account &account)
     if (m_dialog || !m_accounts.prepareAccountChange())
         return;
     const Account current = m_database.internals().account();
-    const bool hasEntries = m_browser.table().model()->rowCount() > 0 ||
-                            std::ranges::any_of(m_state.trackers().listed(), [](const Tracker &tracker) {
-                                return tracker.stored.latestEntryAt.has_value();
-                            });
+    const bool hasEntries =
+        m_window.browser().table().model()->rowCount() > 0 ||
+        std::ranges::any_of(m_window.state().trackers().listed(),
+                            [](const Tracker &tracker) { return tracker.stored.latestEntryAt.has_value(); });
     createDialog(account, current.isLocalOnly() && hasEntries);
     if (const auto summary = summarizeAccounts(m_paths)) { // The list affects the size of the dialog.
         m_dialog->setSignedOutAccounts(summary->signedOutAccounts);
@@ -136,7 +133,7 @@ void SignInController::showError(const AccountError &error)
     if (m_dialog)
         m_dialog->showError(formError.text, formError.field);
     else
-        m_message.showError(formError.text);
+        m_window.message().showError(formError.text);
 }
 
 void SignInController::finish(const SignInResult &result, bool isSignUp)
@@ -150,7 +147,7 @@ void SignInController::finish(const SignInResult &result, bool isSignUp)
                 tr("This server has a different account, so the address was not changed. If the server "
                    "lost its database, sign in with Account > Switch Account to upload your entries."));
     } else {
-        m_message.clear();
+        m_window.message().clear();
         if (m_dialog)
             m_dialog->accept();
         m_accounts.finishSignIn(result, isSignUp);
@@ -160,12 +157,12 @@ void SignInController::finish(const SignInResult &result, bool isSignUp)
 /// Asks whether to trust \p certificate. If the user agrees while the dialog is open, the sign-in is retried.
 void SignInController::askAboutCertificate(const ServerCertificate &certificate)
 {
-    QWidget *dialogParent = m_dialog ? m_dialog.get() : &m_window;
+    QWidget *dialogParent = m_dialog ? static_cast<QWidget *>(m_dialog.get()) : &m_window;
     const auto retry = [this](const Result<void> &trusted) {
         if (!trusted && m_dialog)
             m_dialog->showError(toFormError(trusted.error()).text);
         else if (!trusted)
-            m_message.showError(trusted.error());
+            m_window.message().showError(trusted.error());
         else if (m_dialog)
             m_dialog->submit();
     };

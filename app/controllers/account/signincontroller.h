@@ -10,12 +10,8 @@
 namespace daybook {
 
 class AccountController;
-class AccountState;
 class Database;
-class EntryBrowser;
-class LeaveConfirmation;
 class MainWindow;
-class ResultMessage;
 class SignInDialog;
 
 /// Carries out Sign In, Switch Account, Change Server Address and Review Certificate.
@@ -45,11 +41,7 @@ private:
 
     ProfilePaths m_paths;
     Database &m_database;
-    const AccountState &m_state;
-    EntryBrowser &m_browser;
-    LeaveConfirmation &m_leaveConfirmation;
-    ResultMessage &m_message;
-    QWidget &m_window;
+    MainWindow &m_window;
     AccountController &m_accounts;
     DialogPointer<SignInDialog> m_dialog;
     AccountFuture<SignInResult> m_request; ///< The latest request of the dialog.

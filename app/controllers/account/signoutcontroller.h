@@ -26,10 +26,7 @@ private:
     void updateDialog(ViewState state);
     void showError(const Error &error);
 
-    AccountSession &m_session;
-    LeaveConfirmation &m_leaveConfirmation;
-    ResultMessage &m_message;
-    QWidget &m_window;
+    const ControllerContext &m_context;
     AccountController &m_accounts;
     DialogPointer<SignOutDialog> m_dialog;
 };
