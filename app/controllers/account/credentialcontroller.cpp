@@ -25,18 +25,14 @@ using namespace Qt::StringLiterals;
 
 CredentialController::CredentialController(const ControllerContext &context, const Clock &clock,
                                            AccountController &accounts)
-    : m_clock(clock),
-      m_database(context.database),
+    : m_context(context),
+      m_clock(clock),
       m_management(context.database),
-      m_store(context.store),
-      m_leaveConfirmation(context.window.leaveConfirmation()),
-      m_message(context.message),
-      m_window(context.window),
       m_accounts(accounts)
 {
     connect(context.actions.addComputer, &QAction::triggered, this, [this, &context] {
         if (checkAccount(*context.actions.signIn))
-            openAddComputerDialog();
+            openDialog(new AddComputerDialog(currentLink(), &m_context.window));
     });
     connect(context.actions.addPhone, &QAction::triggered, this, [this, &context] {
         if (checkAccount(*context.actions.signIn))
@@ -47,17 +43,17 @@ CredentialController::CredentialController(const ControllerContext &context, con
     connect(context.actions.credentials, &QAction::triggered, this,
             &CredentialController::openCredentialsDialog);
     connect(context.actions.deleteAccount, &QAction::triggered, this, [this] {
-        m_leaveConfirmation.confirm(tr("Deleting the account signs you out. Continue?"), tr("C&ontinue"),
-                                    [this] { openDeletionDialog(); });
+        m_context.window.leaveConfirmation().confirm(tr("Deleting the account signs you out. Continue?"),
+                                                     tr("C&ontinue"), [this] { openDeletionDialog(); });
     });
 }
 
-CredentialController::~CredentialController()
+/// Opens \p dialog. Deletes it when it is closed, or together with this controller.
+void CredentialController::openDialog(QDialog *dialog)
 {
-    delete m_addPhoneDialog;
-    delete m_passwordDialog;
-    delete m_credentialsDialog;
-    delete m_deletionDialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_dialogs.add(dialog);
+    dialog->open();
 }
 
 /// Calls \p function of the AccountManagement with \p arguments, and later \p onSuccess or \p onError. In
@@ -67,7 +63,7 @@ void CredentialController::request(const Handler &onSuccess, const ErrorHandler 
                                    QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...),
                                    const Arguments &...arguments)
 {
-    if (m_database.isWorkingOffline())
+    if (m_context.database.isWorkingOffline())
         return onError(Error{ErrorKind::Network, {}, workingOfflineCode});
     whenFinished((m_management.*function)(arguments...), this,
                  [onSuccess, onError](const AccountResult<T> &result) {
@@ -82,11 +78,10 @@ void CredentialController::request(const Handler &onSuccess, const ErrorHandler 
 
 void CredentialController::openPasswordDialog()
 {
-    m_passwordDialog = new ChangePasswordDialog(&m_window);
-    m_passwordDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_passwordDialog = new ChangePasswordDialog(&m_context.window);
     connect(m_passwordDialog, &ChangePasswordDialog::changeRequested, this,
             &CredentialController::changePassword);
-    m_passwordDialog->open();
+    openDialog(m_passwordDialog);
     const auto showNotice = [dialog = m_passwordDialog](const QList<Credential> &devices,
                                                         const QList<Credential> &tokens) {
         if (dialog)
@@ -100,7 +95,8 @@ void CredentialController::changePassword(const QString &currentPassword, const 
     const auto onSuccess = [this, dialog = m_passwordDialog] {
         if (dialog)
             dialog->accept();
-        m_message.showSuccess(tr("Your password was changed, and your other devices were signed out."));
+        m_context.message.showSuccess(
+            tr("Your password was changed, and your other devices were signed out."));
         completeRevocation(affectedByPasswordChange);
     };
     const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
@@ -113,7 +109,8 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         if (dialog)
             dialog->showError(formError);
         else
-            m_message.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
+            m_context.message.showWarning(
+                tr("The password change was not confirmed. %1").arg(formError.text));
     };
     request(onSuccess, onError, &AccountManagement::changePassword, currentPassword, newPassword);
 }
@@ -122,17 +119,17 @@ void CredentialController::openDeletionDialog()
 {
     if (!m_accounts.prepareAccountChange())
         return;
-    m_deletionDialog = new DeleteAccountDialog(m_database.internals().account(), &m_window);
-    m_deletionDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_deletionDialog = new DeleteAccountDialog(m_context.database.internals().account(), &m_context.window);
     connect(m_deletionDialog, &DeleteAccountDialog::deletionRequested, this,
             &CredentialController::deleteAccount);
-    m_deletionDialog->open();
+    openDialog(m_deletionDialog);
 }
 
 void CredentialController::deleteAccount(const QString &password)
 {
     // Signing out destroys this controller.
-    const auto onSuccess = [&database = m_database, &message = m_message, dialog = m_deletionDialog] {
+    const auto onSuccess = [&database = m_context.database, &message = m_context.message,
+                            dialog = m_deletionDialog] {
         if (dialog)
             dialog->accept();
         const Result<void> signedOut = database.internals().signOut();
@@ -151,22 +148,21 @@ void CredentialController::deleteAccount(const QString &password)
         if (dialog)
             dialog->showError(text);
         else
-            m_message.showWarning(text);
+            m_context.message.showWarning(text);
     };
     request(onSuccess, onError, &AccountManagement::deleteAccount, password);
 }
 
 void CredentialController::openCredentialsDialog()
 {
-    m_credentialsDialog = new CredentialsDialog(m_clock, &m_window);
-    m_credentialsDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_credentialsDialog = new CredentialsDialog(m_clock, &m_context.window);
     connect(m_credentialsDialog, &CredentialsDialog::refreshRequested, this,
             &CredentialController::loadCredentials);
     connect(m_credentialsDialog, &CredentialsDialog::revokeRequested, this,
             [this](const Credential &credential) { revoke({credential}); });
     connect(m_credentialsDialog, &CredentialsDialog::newTokenRequested, this,
             &CredentialController::openNewTokenDialog);
-    m_credentialsDialog->open();
+    openDialog(m_credentialsDialog);
     loadCredentials();
 }
 
@@ -241,7 +237,7 @@ void CredentialController::revoke(const QList<Credential> &credentials)
         else if (m_credentialsDialog)
             loadCredentials();
         else if (credential.isApiToken())
-            m_message.showSuccess(tr("The API tokens were revoked."));
+            m_context.message.showSuccess(tr("The API tokens were revoked."));
     };
     const auto onError = [this, onSuccess](const AccountError &error) {
         if (error.kind == ErrorKind::NotFound) // Another device or an earlier attempt has revoked it.
@@ -261,20 +257,19 @@ void CredentialController::showAccessWarning(const QString &text)
     if (m_credentialsDialog)
         m_credentialsDialog->showError(text);
     else
-        m_message.showWarning(text);
+        m_context.message.showWarning(text);
 }
 
 QWidget *CredentialController::dialogParent() const
 {
-    return m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_window;
+    return m_credentialsDialog ? static_cast<QWidget *>(m_credentialsDialog) : &m_context.window;
 }
 
 void CredentialController::openNewTokenDialog()
 {
     m_newTokenDialog = new NewTokenDialog(m_credentialsDialog);
-    m_newTokenDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_newTokenDialog, &NewTokenDialog::createRequested, this, &CredentialController::createToken);
-    m_newTokenDialog->open();
+    openDialog(m_newTokenDialog);
 }
 
 void CredentialController::createToken(const QString &name, AccessScope scope)
@@ -302,24 +297,21 @@ void CredentialController::showToken(const NewApiToken &token)
 {
     const QString command =
         exampleTokenCommand(currentLink(), token.credential.scope, token.secret, CommandLayout::Wrapped);
-    auto *dialog = new TokenSecretDialog(token, command, dialogParent());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
-    dialog->open();
+    openDialog(new TokenSecretDialog(token, command, dialogParent()));
 }
 
 Invitation CredentialController::currentLink() const
 {
-    return computerLink(m_database.internals().accounts(), m_database.internals().account());
+    return computerLink(m_context.database.internals().accounts(), m_context.database.internals().account());
 }
 
 /// Returns true if there is an account. Otherwise, explains how to get one, and offers \p signIn.
 bool CredentialController::checkAccount(QAction &signIn)
 {
-    if (!m_database.internals().account().isLocalOnly())
+    if (!m_context.database.internals().account().isLocalOnly())
         return true;
     openConfirmation(
-        &m_window, tr("Other computers and phones need an account on a Daybook server."),
+        &m_context.window, tr("Other computers and phones need an account on a Daybook server."),
         tr("To start your own server, run “daybook-server serve --home” on a Linux computer in your network. "
            "Then sign in with the link that it prints. A phone also needs an HTTPS address that it trusts; "
            "see the server guide."),
@@ -327,31 +319,23 @@ bool CredentialController::checkAccount(QAction &signIn)
     return false;
 }
 
-void CredentialController::openAddComputerDialog()
-{
-    auto *dialog = new AddComputerDialog(currentLink(), &m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
-    dialog->open();
-}
-
 void CredentialController::openAddPhoneDialog()
 {
-    const Result<TrackerList> trackers = m_store.trackers();
+    const Result<TrackerList> trackers = m_context.store.trackers();
     if (!trackers)
-        return m_message.showWarning(toFormError(trackers.error()).text);
-    m_addPhoneDialog = new AddPhoneDialog(trackers->ordered(), &m_window);
-    m_addPhoneDialog->setAttribute(Qt::WA_DeleteOnClose);
+        return m_context.message.showWarning(toFormError(trackers.error()).text);
+    m_addPhoneDialog = new AddPhoneDialog(trackers->ordered(), &m_context.window);
     connect(m_addPhoneDialog, &AddPhoneDialog::pairingRequested, this, &CredentialController::createPairing);
-    m_addPhoneDialog->open();
+    openDialog(m_addPhoneDialog);
 }
 
 void CredentialController::createPairing(const QString &name, const QStringList &grants)
 {
     const auto onSuccess = [this, dialog = m_addPhoneDialog](const Pairing &pairing) {
         if (dialog)
-            dialog->showPairing(pairing,
-                                !m_database.internals().accounts().trustedKey(pairing.pageAddress).isEmpty());
+            dialog->showPairing(
+                pairing,
+                !m_context.database.internals().accounts().trustedKey(pairing.pageAddress).isEmpty());
         waitForPhone(dialog, pairing.credentialId, m_clock.now() + pairing.expiresIn);
     };
     const auto onError = [dialog = m_addPhoneDialog](const AccountError &error) {
@@ -376,7 +360,7 @@ void CredentialController::waitForPhone(const QPointer<AddPhoneDialog> &dialog, 
         if (!dialog || std::ranges::find(devices, id, &Credential::id) == devices.end())
             return waitForPhone(dialog, id, expiresAt);
         dialog->accept();
-        m_message.showSuccess(tr("The phone is connected."));
+        m_context.message.showSuccess(tr("The phone is connected."));
     };
     constexpr std::chrono::seconds pollInterval(2);
     QTimer::singleShot(pollInterval, this, [this, onListed] {

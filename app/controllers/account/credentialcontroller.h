@@ -5,6 +5,7 @@
 #include <DaybookSync/AccountManagement>
 #include <DaybookSync/Invitation>
 
+#include <QObjectCleanupHandler>
 #include <QPointer>
 
 #include <functional>
@@ -32,7 +33,6 @@ class CredentialController final : public QObject
 
 public:
     CredentialController(const ControllerContext &context, const Clock &clock, AccountController &accounts);
-    ~CredentialController() override;
 
 private:
     using ErrorHandler = std::function<void(const AccountError &)>;
@@ -40,6 +40,7 @@ private:
         std::function<void(const QList<Credential> &devices, const QList<Credential> &tokens)>;
     using CredentialFilter = std::function<AffectedCredentials(const QList<Credential> &)>;
 
+    void openDialog(QDialog *dialog);
     void openPasswordDialog();
     void changePassword(const QString &currentPassword, const QString &newPassword);
     void openDeletionDialog();
@@ -56,7 +57,6 @@ private:
     void showToken(const NewApiToken &token);
     Invitation currentLink() const;
     bool checkAccount(QAction &signIn);
-    void openAddComputerDialog();
     void openAddPhoneDialog();
     void createPairing(const QString &name, const QStringList &grants);
     void waitForPhone(const QPointer<AddPhoneDialog> &dialog, const QString &id, Instant expiresAt);
@@ -66,19 +66,16 @@ private:
                  QFuture<AccountResult<T>> (AccountManagement::*function)(Parameters...),
                  const Arguments &...arguments);
 
+    const ControllerContext &m_context;
     const Clock &m_clock;
-    Database &m_database;
     AccountManagement m_management;
-    const EntryStore &m_store;
-    LeaveConfirmation &m_leaveConfirmation;
-    ResultMessage &m_message;
-    QWidget &m_window;
     AccountController &m_accounts;
     QPointer<AddPhoneDialog> m_addPhoneDialog;
     QPointer<ChangePasswordDialog> m_passwordDialog;
     QPointer<CredentialsDialog> m_credentialsDialog;
     QPointer<DeleteAccountDialog> m_deletionDialog;
     QPointer<NewTokenDialog> m_newTokenDialog;
+    QObjectCleanupHandler m_dialogs;
 };
 
 } // namespace daybook
