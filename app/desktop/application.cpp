@@ -130,16 +130,7 @@ void Application::connectInspector()
     connect(scenarios, &ScenariosView::runRequested, &m_scenarios, &ScenarioLauncher::start);
     connect(&m_scenarios, &ScenarioLauncher::runChanged, scenarios, &ScenariosView::setRun);
 
-    DiagnosticsView *view = &m_window.inspector().diagnostics();
-    connect(view, &DiagnosticsView::verifyRequested, &m_diagnostics, &Diagnostics::verify);
-    connect(view, &DiagnosticsView::cancelRequested, &m_diagnostics, &Diagnostics::cancel);
-    connect(&m_diagnostics, &Diagnostics::progressChanged, view, &DiagnosticsView::setProgress);
-    connect(&m_diagnostics, &Diagnostics::canceled, view, &DiagnosticsView::endVerification);
-    connect(&m_diagnostics, &Diagnostics::metricsLoaded, view, &DiagnosticsView::setMetrics);
-    connect(&m_diagnostics, &Diagnostics::verified, view, &DiagnosticsView::setVerificationResult);
-    connect(&m_diagnostics, &Diagnostics::reportSaved, view, &DiagnosticsView::showReportSaved);
-    connect(&m_diagnostics, &Diagnostics::failed, view,
-            [view](const Error &error) { view->showError(diagnosticsErrorText(error)); });
+    m_diagnostics.setView(m_window.inspector().diagnostics());
     connect(&m_diagnostics, &Diagnostics::corruptionDetected, this, [this](const Error &error) {
         m_isRecoveryOffered = false; // The user ran the check, so offer recovery again.
         offerRecovery(error);

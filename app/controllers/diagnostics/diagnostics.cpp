@@ -3,6 +3,7 @@
 #include "app/controllers/diagnostics/diagnosticrows.h"
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
+#include "ui/presentation/errortext.h"
 
 #include <DaybookSync/IntegrityCheck>
 #include <DaybookSync/RecordStore>
@@ -51,6 +52,17 @@ Diagnostics::Diagnostics(DatabaseHandle database, QObject *parent)
 {
 }
 
+void Diagnostics::setView(DiagnosticsView &view)
+{
+    m_view = &view;
+    connect(m_view, &DiagnosticsView::verifyRequested, this, &Diagnostics::verify);
+    connect(m_view, &DiagnosticsView::cancelRequested, this, [this] {
+        m_verifyQueue.abandonAll();
+        m_reportQueue.abandonAll();
+        m_view->endVerification();
+    });
+}
+
 void Diagnostics::loadMetrics(const Context &context)
 {
     using Metrics = std::pair<QueueMetrics, QList<InvalidRecord>>;
@@ -63,11 +75,11 @@ void Diagnostics::loadMetrics(const Context &context)
         },
         [this, context](const Result<Metrics> &metrics, bool) {
             if (metrics)
-                Q_EMIT metricsLoaded(
+                m_view->setMetrics(
                     invalidRecordRows(metrics->second) +
                     diagnosticRows(listMetrics(metrics->first, context.clockOffset), SystemClock().now()));
             else
-                Q_EMIT failed(metrics.error());
+                m_view->showError(diagnosticsErrorText(metrics.error()));
         });
 }
 
@@ -76,15 +88,13 @@ void Diagnostics::verify()
     m_verifyQueue.run(
         [database = m_database](const Progress &progress) { return checkIntegrity(database, progress); },
         [this](const Result<IntegrityReport> &report, bool) {
-            if (!report) {
-                Q_EMIT failed(report.error());
-                return;
-            }
-            Q_EMIT verified(toVerificationResult(*report));
+            if (!report)
+                return m_view->showError(diagnosticsErrorText(report.error()));
+            m_view->setVerificationResult(toVerificationResult(*report));
             if (report->violationCounts[0] > 0) // Invariant 0 covers damage to the file itself.
                 Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
         },
-        [this](const Progress::Value &progress) { Q_EMIT progressChanged(progress.fraction); });
+        [this](const Progress::Value &progress) { m_view->setProgress(progress.fraction); });
 }
 
 void Diagnostics::saveReport(const Context &context, const QString &path)
@@ -97,25 +107,18 @@ void Diagnostics::saveReport(const Context &context, const QString &path)
         },
         [this, path](const Result<void> &result, bool) {
             if (result)
-                Q_EMIT reportSaved(path);
+                m_view->showReportSaved(path);
             else
-                Q_EMIT failed(result.error());
+                m_view->showError(diagnosticsErrorText(result.error()));
         },
-        [this](const Progress::Value &progress) { Q_EMIT progressChanged(progress.fraction); });
-}
-
-void Diagnostics::cancel()
-{
-    m_verifyQueue.abandonAll();
-    m_reportQueue.abandonAll();
-    Q_EMIT canceled();
+        [this](const Progress::Value &progress) { m_view->setProgress(progress.fraction); });
 }
 
 void Diagnostics::abandonAccountJobs()
 {
     m_metricsQueue.abandonAll();
     if (m_reportQueue.isBusy())
-        Q_EMIT canceled();
+        m_view->endVerification();
     m_reportQueue.abandonAll();
 }
 

@@ -31,30 +31,25 @@ public:
 
     explicit Diagnostics(DatabaseHandle database, QObject *parent = nullptr);
 
-    /// Emits metricsLoaded() or failed().
+    /// Connects \p view, which must outlive this object and shows all results. Call this before starting a
+    /// job.
+    void setView(DiagnosticsView &view);
+
     void loadMetrics(const Context &context);
-    /// Checks the integrity of the whole database. Emits verified() or failed().
-    void verify();
-    /// Writes the support report to \p path. Emits reportSaved() or failed().
+    /// Writes the support report to \p path.
     void saveReport(const Context &context, const QString &path);
-    /// Abandons verify() and saveReport() without waiting, and emits canceled().
-    void cancel();
     /// Abandons loadMetrics() and saveReport(). verify() continues, because it does not belong to an account.
     void abandonAccountJobs();
 
 Q_SIGNALS:
-    void metricsLoaded(const QList<daybook::DiagnosticMetric> &rows);
-    void progressChanged(double fraction); ///< Emitted during verify() and saveReport().
-    void canceled();                       ///< Emitted instead of the result of verify() or saveReport().
-    void verified(const daybook::VerificationResult &result);
-    /// Emitted after verified() if the database file itself is corrupt.
+    /// Emitted after the view shows the result of verify() if the database file itself is corrupt.
     void corruptionDetected(const daybook::Error &error);
-    void reportSaved(const QString &path);
-    /// The error kind is InvalidArgument if the report cannot be written.
-    void failed(const daybook::Error &error);
 
 private:
+    void verify(); ///< Checks the integrity of the whole database.
+
     DatabaseHandle m_database;
+    DiagnosticsView *m_view = nullptr;
     // Separate queues, so that the metrics do not wait for an integrity check.
     JobQueue m_metricsQueue;
     JobQueue m_reportQueue;
