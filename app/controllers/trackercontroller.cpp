@@ -99,6 +99,7 @@ void TrackerController::connectCommands()
 void TrackerController::countUnits(const RecordId &trackerId, const QStringList &fieldKeys)
 {
     using Counts = UnitCorrectionDialog::Counts;
+    m_countJobs.abandonAll(); // Only the latest request gets a response.
     m_countJobs.run(
         [database = m_context.store.handle(), trackerId, fieldKeys](const Progress &) -> Result<Counts> {
             TRY_ASSIGN(const auto store, EntryStore::open(database));
@@ -108,9 +109,7 @@ void TrackerController::countUnits(const RecordId &trackerId, const QStringList 
             }
             return counts;
         },
-        [this, request = ++m_countRequests](const Result<Counts> &counts, bool) {
-            if (request != m_countRequests)
-                return;
+        [this](const Result<Counts> &counts, bool) {
             if (counts)
                 m_context.window.trackerActions().setUnitCounts(*counts);
             else

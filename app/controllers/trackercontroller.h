@@ -45,7 +45,6 @@ private:
     QDate m_today; ///< the day for which the statistics were last requested
     DialogPointer<QDialog> m_duplicatesPrompt;
     JobQueue m_countJobs;
-    int m_countRequests = 0; ///< only the latest request gets a response
     QTimer m_minuteTimer;
     bool m_areRemindersStarted = false;
     bool m_hasSharedSettings = false; ///< also after a failure, which would otherwise repeat
