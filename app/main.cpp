@@ -170,7 +170,7 @@ Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &
 
     Application application(paths);
     QObject::connect(&application, &Application::closed, qApp, [] { QApplication::exit(); });
-    QObject::connect(&termination, &TerminationSignals::received, &application, &Application::quit);
+    QObject::connect(&termination, &TerminationSignals::received, &application.window(), &MainWindow::quit);
     if (!application.singleInstance().listen(paths))
         return mode == Application::StartMode::Background ? 0 : activateRunningInstance(paths);
     TRY(application.start(mode));

@@ -48,10 +48,6 @@ public:
     /// Writes the snapshot and the automatic backup if they are due, and waits for them. Call this before
     /// quitting.
     void finishBackups();
-    /// Shows the window in front of the others.
-    void activate() { m_window.showAndActivate(); }
-    /// Stores the state of the window and emits closed(), without asking the user.
-    void quit() { m_window.quit(); }
 
     MainWindow &window() { return m_window; }
     Database &database() { return m_database; }

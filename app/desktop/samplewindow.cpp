@@ -17,7 +17,7 @@ Result<void> SampleWindow::open()
 {
     const Result<void> created = m_application ? Result<void>() : createApplication();
     if (created)
-        m_application->activate();
+        m_application->window().showAndActivate();
     else
         close();
     return created;

@@ -22,7 +22,7 @@ Result<void> SecondDevice::open(const Database &database)
 {
     const Result<void> created = m_application ? Result<void>() : createApplication(database);
     if (created)
-        m_application->activate();
+        m_application->window().showAndActivate();
     else
         m_application.reset();
     return created;
