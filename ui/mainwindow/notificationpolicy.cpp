@@ -7,32 +7,21 @@ namespace daybook {
 
 namespace {
 
-bool hasNotificationCause(Notification notification, const ViewState &viewState)
-{
-    switch (notification) {
-    case Notification::SignInAgain:
-        return viewState.service.connection == ServiceStatus::Connection::SignInNeeded;
-    case Notification::NeedsAttention: return viewState.queue.needAttention() > 0;
-    case Notification::Conflict: return viewState.queue.conflict > 0;
-    case Notification::Reminder: break;
-    }
-    return false;
-}
-
+/// Returns the text of \p notification, or an empty string if \p viewState has no cause for it.
 QString notificationText(Notification notification, const ViewState &viewState)
 {
-    switch (notification) {
-    case Notification::SignInAgain:
+    if (notification == Notification::SignInAgain &&
+        viewState.service.connection == ServiceStatus::Connection::SignInNeeded) {
         if (viewState.service.isKeychainLocked)
             return NotificationPolicy::tr("Unlock the keychain to sync your entries.");
         return NotificationPolicy::tr("Sign in again to sync your entries.");
-    case Notification::NeedsAttention:
-        return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
-    case Notification::Reminder: return {};
-    case Notification::Conflict: break;
     }
-    return NotificationPolicy::tr(
-        "An entry was also changed on another device. Choose which version to keep.");
+    if (notification == Notification::NeedsAttention && viewState.queue.needAttention() > 0)
+        return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
+    if (notification == Notification::Conflict && viewState.queue.conflict > 0)
+        return NotificationPolicy::tr(
+            "An entry was also changed on another device. Choose which version to keep.");
+    return {};
 }
 
 } // namespace
@@ -54,11 +43,12 @@ void NotificationPolicy::updateStatus(const ViewState &viewState)
     for (const Notification notification :
          {Notification::SignInAgain, Notification::NeedsAttention, Notification::Conflict}) {
         const auto i = static_cast<size_t>(notification);
-        const bool hadCause = std::exchange(m_hasCause[i], hasNotificationCause(notification, viewState));
+        const QString text = notificationText(notification, viewState);
+        const bool hadCause = std::exchange(m_hasCause[i], !text.isEmpty());
         const bool shouldShow = m_hasCause[i] && !hadCause && !isSuppressed && m_isEnabled;
         if (shouldShow) {
             m_isShown[i] = true;
-            Q_EMIT notificationChanged(notification, notificationText(notification, viewState));
+            Q_EMIT notificationChanged(notification, text);
         } else if (!m_hasCause[i]) {
             withdraw(notification);
         }
