@@ -205,11 +205,9 @@ QString statusSummary(const ViewState &viewState)
         return accountText(viewState.account);
     QueueSummary queue = viewState.queue;
     queue.oldestQueuedAt.reset(); // The tooltip is not refreshed periodically, so omit the age.
-    QStringList lines;
-    for (const QString &line :
-         {connectionText(viewState), attentionText(viewState.entryCounts), pendingText(queue, {})})
-        if (!line.isEmpty())
-            lines << line;
+    QStringList lines{connectionText(viewState), attentionText(viewState.entryCounts),
+                      pendingText(queue, {})};
+    lines.removeAll(QString());
     if (viewState.service.isRepairing)
         lines << activityText(viewState);
     else if (queue.unfinished() == 0 && viewState.isQueueKnown)
@@ -226,30 +224,25 @@ SyncStatusBar::SyncStatusBar(const Clock &clock, const AccountState &state, QWid
     rowLayout->setContentsMargins(fontMetrics().height() * 3 / 2, 0, 0, 0);
     rowLayout->setSpacing(fontMetrics().averageCharWidth() * 5 / 2);
     // The account and last-synced labels are elided first if space is short.
-    m_accountLabel = addLabel(tr("Account"), new ElidedLabel);
-    m_connectionLabel = addLabel(tr("Connection"), new QLabel);
-    m_queueLabel = addLabel(tr("Pending changes"), new QLabel);
-    m_attentionLabel = addLabel(tr("Needs attention"), new QLabel);
-    m_nextAttemptLabel = addLabel(tr("Next attempt"), new QLabel);
-    m_lastSyncedLabel = addLabel(tr("Last synced"), new ElidedLabel);
-    m_activityLabel = addLabel(tr("Activity"), new QLabel); // Last, so that the other labels stay in place.
+    m_accountLabel = addLabel("accountLabel", tr("Account"), new ElidedLabel);
+    m_connectionLabel = addLabel("connectionLabel", tr("Connection"), new QLabel);
+    m_queueLabel = addLabel("queueLabel", tr("Pending changes"), new QLabel);
+    m_attentionLabel = addLabel("attentionLabel", tr("Needs attention"), new QLabel);
+    m_nextAttemptLabel = addLabel("nextAttemptLabel", tr("Next attempt"), new QLabel);
+    m_lastSyncedLabel = addLabel("lastSyncedLabel", tr("Last synced"), new ElidedLabel);
+    // Last, so that the other labels stay in place.
+    m_activityLabel = addLabel("activityLabel", tr("Activity"), new QLabel);
     rowLayout->addStretch(1);
-    m_accountLabel->setObjectName(u"accountLabel"_s);
-    m_connectionLabel->setObjectName(u"connectionLabel"_s);
-    m_activityLabel->setObjectName(u"activityLabel"_s);
-    m_queueLabel->setObjectName(u"queueLabel"_s);
-    m_attentionLabel->setObjectName(u"attentionLabel"_s);
-    m_nextAttemptLabel->setObjectName(u"nextAttemptLabel"_s);
-    m_lastSyncedLabel->setObjectName(u"lastSyncedLabel"_s);
     connect(m_refreshTimer, &QTimer::timeout, this, &SyncStatusBar::refresh);
     connect(new DateWatcher(clock, this), &DateWatcher::dateChanged, this, &SyncStatusBar::refresh);
     connect(&state, &AccountState::statusChanged, this, &SyncStatusBar::updateStatus);
 }
 
-QLabel *SyncStatusBar::addLabel(const QString &name, QLabel *label)
+QLabel *SyncStatusBar::addLabel(const char *name, const QString &caption, QLabel *label)
 {
+    label->setObjectName(QLatin1StringView(name));
     label->setTextFormat(Qt::PlainText);
-    label->setProperty("caption", name);
+    label->setProperty("caption", caption);
     static_cast<QHBoxLayout *>(layout())->addWidget(label);
     return label;
 }

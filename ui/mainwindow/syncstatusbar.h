@@ -26,7 +26,7 @@ protected:
 
 private:
     void updateStatus(const ViewState &viewState);
-    QLabel *addLabel(const QString &name, QLabel *label);
+    QLabel *addLabel(const char *name, const QString &caption, QLabel *label);
     static void updateLabel(QLabel *label, const QString &text, const QString &toolTip = {});
     void refresh();
 
