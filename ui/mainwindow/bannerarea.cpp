@@ -119,7 +119,6 @@ void BannerArea::updateStatus(const ViewState &viewState)
         tr("%Ln entry(s) on the server cannot be read. Update Daybook, or correct them on another device.",
            nullptr, static_cast<int>(viewState.invalidRecordCount)));
     m_invalidRecordsBanner->setVisible(viewState.invalidRecordCount > 0);
-    m_counts = viewState.entryCounts;
     updateProblemBanner();
 }
 
@@ -166,8 +165,8 @@ bool BannerArea::event(QEvent *event)
 
 void BannerArea::updateProblemBanner()
 {
-    const auto errors = static_cast<int>(m_counts.needAttention);
-    const auto conflicts = static_cast<int>(m_counts.conflicts);
+    const auto errors = static_cast<int>(m_state.status().entryCounts.needAttention);
+    const auto conflicts = static_cast<int>(m_state.status().entryCounts.conflicts);
     QStringList sentences;
     if (errors > 0)
         sentences << tr("%Ln change(s) could not be synced.", nullptr, errors);

@@ -71,7 +71,6 @@ private:
     Banner *m_reminderOffer = nullptr;
     const AccountState &m_state;
     Destination m_destination;
-    RecordCounts m_counts;
 };
 
 } // namespace daybook
