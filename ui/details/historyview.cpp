@@ -20,34 +20,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString historyReasonText(RevisionReason reason)
+/// Returns the name of the icon for \p reason, and its description.
+std::pair<QLatin1StringView, QString> describeRevisionReason(RevisionReason reason)
 {
+    using enum RevisionReason;
     switch (reason) {
-    case RevisionReason::Edited: return HistoryView::tr("Edited on this device");
-    case RevisionReason::Deleted: return HistoryView::tr("Deleted on this device");
-    case RevisionReason::Merged: return HistoryView::tr("Merged with a change from another device");
-    case RevisionReason::ChangedRemotely: return HistoryView::tr("Changed on another device");
-    case RevisionReason::AdjustedByServer: return HistoryView::tr("Adjusted by the server");
-    case RevisionReason::Discarded: return HistoryView::tr("Discarded on this device");
-    case RevisionReason::BulkInsertUndone: return HistoryView::tr("Removed by undoing an import");
-    case RevisionReason::ConflictResolved: break;
+    case Edited: return {"edit"_L1, HistoryView::tr("Edited on this device")};
+    case Deleted: return {"delete"_L1, HistoryView::tr("Deleted on this device")};
+    case Merged: return {"sync-now"_L1, HistoryView::tr("Merged with a change from another device")};
+    case ChangedRemotely: return {"sync-now"_L1, HistoryView::tr("Changed on another device")};
+    case AdjustedByServer: return {"sync-now"_L1, HistoryView::tr("Adjusted by the server")};
+    case Discarded: return {"discard"_L1, HistoryView::tr("Discarded on this device")};
+    case BulkInsertUndone: return {"delete"_L1, HistoryView::tr("Removed by undoing an import")};
+    case ConflictResolved: break;
     }
-    return HistoryView::tr("Replaced when resolving a conflict");
-}
-
-QLatin1StringView historyReasonIcon(RevisionReason reason)
-{
-    switch (reason) {
-    case RevisionReason::Edited: return "edit"_L1;
-    case RevisionReason::BulkInsertUndone:
-    case RevisionReason::Deleted: return "delete"_L1;
-    case RevisionReason::Merged:
-    case RevisionReason::AdjustedByServer:
-    case RevisionReason::ChangedRemotely: return "sync-now"_L1;
-    case RevisionReason::Discarded: return "discard"_L1;
-    case RevisionReason::ConflictResolved: break;
-    }
-    return "conflict"_L1;
+    return {"conflict"_L1, HistoryView::tr("Replaced when resolving a conflict")};
 }
 
 } // namespace
@@ -117,10 +104,10 @@ void HistoryView::populate()
     m_model->clear();
     const Instant now = m_clock.now();
     for (const Revision &revision : std::as_const(m_revisions)) {
-        const QString heading =
-            tr("%1 (%2)").arg(historyReasonText(revision.reason), timeText(revision.replacedAt, now));
+        const auto [icon, reason] = describeRevisionReason(revision.reason);
+        const QString heading = tr("%1 (%2)").arg(reason, timeText(revision.replacedAt, now));
         auto *item =
-            new QStandardItem(themedIcon(historyReasonIcon(revision.reason), Severity::Muted),
+            new QStandardItem(themedIcon(icon, Severity::Muted),
                               heading + QLatin1Char('\n') +
                                   recordText(m_current.collection, revision.fields, m_trackers, locale())
                                       .replace(QLatin1Char('\n'), u" · "_s));
