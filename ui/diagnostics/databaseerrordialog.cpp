@@ -77,7 +77,8 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
 } // namespace
 
 DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &folder, QWidget *parent)
-    : QMessageBox(parent)
+    : QMessageBox(parent),
+      m_fix(error.kind == ErrorKind::StoreCorrupt ? Action::Recover : Action::Retry)
 {
     const DatabaseErrorText explanation = databaseErrorText(error, QDir::toNativeSeparators(folder));
     setIcon(QMessageBox::Warning);
@@ -85,11 +86,10 @@ DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &fold
     const bool hasOwnAdvice = error.code == storecode::ioError || error.code == storecode::tooOld;
     setInformativeText(hasOwnAdvice ? errorText(error) : explanation.advice);
     disableRichText(*this);
-    if (error.kind == ErrorKind::StoreCorrupt)
-        m_recoverButton = addButton(tr("Recover Entries"), QMessageBox::AcceptRole);
-    else if (error.kind != ErrorKind::StoreTooNew)
-        m_retryButton = addButton(tr("Try Again"), QMessageBox::AcceptRole);
+    QPushButton *fixButton = nullptr;
     if (error.kind != ErrorKind::StoreTooNew) {
+        fixButton = addButton(m_fix == Action::Recover ? tr("Recover Entries") : tr("Try Again"),
+                              QMessageBox::AcceptRole);
         QPushButton *open = addButton(tr("Open Folder"), QMessageBox::ActionRole);
         disconnect(open, &QPushButton::clicked, nullptr, nullptr); // Keep the dialog open.
         connect(open, &QPushButton::clicked, this,
@@ -99,23 +99,12 @@ DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &fold
     // its default button postpones the decision.
     QPushButton *closeButton = addButton(parent ? tr("Not Now") : tr("Quit"), QMessageBox::RejectRole);
     setEscapeButton(closeButton);
-    QPushButton *fixButton = m_recoverButton ? m_recoverButton : m_retryButton;
-    if (fixButton && !parent)
-        setDefaultButton(fixButton);
-    else
-        setDefaultButton(closeButton);
+    setDefaultButton(fixButton && !parent ? fixButton : closeButton);
 }
 
 DatabaseErrorDialog::Action DatabaseErrorDialog::selectedAction() const
 {
-    const QAbstractButton *clicked = clickedButton();
-    if (!clicked)
-        return Action::None;
-    if (clicked == m_recoverButton)
-        return Action::Recover;
-    if (clicked == m_retryButton)
-        return Action::Retry;
-    return Action::None;
+    return buttonRole(clickedButton()) == AcceptRole ? m_fix : Action::None;
 }
 
 QString restoredEntriesText(qint64 entryCount, Instant copyTime)

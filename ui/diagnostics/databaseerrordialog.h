@@ -23,8 +23,7 @@ public:
     Action selectedAction() const;
 
 private:
-    QPushButton *m_retryButton = nullptr;
-    QPushButton *m_recoverButton = nullptr;
+    Action m_fix; ///< the action of the button with AcceptRole
 };
 
 /// Returns a sentence such as "Restored 87 entries from January 2." for a snapshot or backup of \p copyTime.
