@@ -10,7 +10,7 @@
 
 namespace daybook {
 
-/// Holds the values of the current account that several widgets display. Controllers set the properties, and
+/// Holds the values of the current account that several widgets display. Controllers set the values, and
 /// widgets observe them.
 ///
 /// The object stays valid when the account changes. Except for setCalendar(), the setters also notify if the
@@ -18,15 +18,6 @@ namespace daybook {
 class AccountState final : public QObject
 {
     Q_OBJECT
-    Q_PROPERTY(daybook::ViewState status READ status WRITE setStatus NOTIFY statusChanged)
-    Q_PROPERTY(daybook::TrackerList trackers READ trackers WRITE setTrackers NOTIFY trackersChanged)
-    Q_PROPERTY(daybook::Calendar calendar READ calendar WRITE setCalendar NOTIFY calendarChanged)
-    Q_PROPERTY(daybook::TrackerSummaries summaries READ summaries WRITE setSummaries NOTIFY summariesChanged)
-    Q_PROPERTY(QList<daybook::Record> unsyncedRecords READ unsyncedRecords WRITE setUnsyncedRecords NOTIFY
-                   unsyncedRecordsChanged)
-    Q_PROPERTY(QList<daybook::DueItem> dueItems READ dueItems WRITE setDueItems NOTIFY dueItemsChanged)
-    Q_PROPERTY(QList<daybook::DueReminder> dueReminders READ dueReminders WRITE setDueReminders NOTIFY
-                   dueRemindersChanged)
 
 public:
     using QObject::QObject;
