@@ -30,8 +30,12 @@ struct ThemeColors
     QColor link;
     QColor visitedLink;
     QColor line; ///< Frames and separators.
-    bool isDark;
 };
+
+bool isDark(const QPalette &palette)
+{
+    return palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
+}
 
 QPalette createPalette(const ThemeColors &colors)
 {
@@ -55,7 +59,7 @@ QPalette createPalette(const ThemeColors &colors)
     palette.setColor(QPalette::Link, colors.link);
     palette.setColor(QPalette::LinkVisited, colors.visitedLink);
     palette.setColor(QPalette::Mid, colors.line);
-    if (colors.isDark) {
+    if (isDark(palette)) {
         palette.setColor(QPalette::Light, colors.button.lighter(125));
         palette.setColor(QPalette::Midlight, colors.button.lighter(112));
         palette.setColor(QPalette::Dark, colors.line.darker(150));
@@ -67,11 +71,6 @@ QPalette createPalette(const ThemeColors &colors)
         palette.setColor(QPalette::Shadow, colors.line.darker(200));
     }
     return palette;
-}
-
-bool isDark(const QPalette &palette)
-{
-    return palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
 }
 
 } // namespace
@@ -88,8 +87,7 @@ QPalette lightPalette()
                           .highlight = 0x1f6f6b,
                           .link = 0x1c62b0,
                           .visitedLink = 0x7b3fa0,
-                          .line = 0xc3cbcb,
-                          .isDark = false});
+                          .line = 0xc3cbcb});
 }
 
 QPalette darkPalette()
@@ -104,8 +102,7 @@ QPalette darkPalette()
                           .highlight = 0x267771,
                           .link = 0x7ab8ff,
                           .visitedLink = 0xd6a5ff,
-                          .line = 0x475253,
-                          .isDark = true});
+                          .line = 0x475253});
 }
 
 QColor accentColor(const QPalette &palette)
