@@ -112,13 +112,12 @@ QLineEdit *EntryActions::askForText(const TextPrompt &prompt,
     edit->setText(prompt.initialText);
     edit->selectAll();
     edit->setMinimumWidth(edit->fontMetrics().averageCharWidth() * 50);
-    auto *label = new QLabel(prompt.label);
+    QLabel *label = createBuddyLabel(prompt.label, edit);
     QLabel *hint = createHintLabel(prompt.hint);
     for (QWidget *widget : QWidgetList{label, edit, hint})
         dialog->addWidget(widget);
     if (prompt.details)
         dialog->addWidget(prompt.details);
-    label->setBuddy(edit);
     connect(dialog, &TrackerDialog::submitted, this, [dialog, edit, submit] {
         const QString problem = submit(TrackerDialog::cleanText(*edit));
         if (problem.isEmpty()) {

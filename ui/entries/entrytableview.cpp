@@ -5,6 +5,7 @@
 #include "ui/entries/roweditor.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/subjects/journal/journaldelegate.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QEvent>
@@ -98,7 +99,7 @@ EntryTableView::EntryTableView(QWidget *parent)
     : QTableView(parent),
       m_columnLayout(new ColumnLayout(withEntryHeader(this))),
       m_placeholder(new QWidget),
-      m_placeholderLabel(new QLabel),
+      m_placeholderLabel(createHintLabel()),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
       m_fitColumnsTimer(new QTimer(this)),
       m_rowEditor(new RowEditor(this)),
@@ -142,9 +143,6 @@ EntryTableView::EntryTableView(QWidget *parent)
 void EntryTableView::setupPlaceholder()
 {
     m_placeholderLabel->setAlignment(Qt::AlignCenter);
-    m_placeholderLabel->setWordWrap(true);
-    m_placeholderLabel->setTextFormat(Qt::PlainText);
-    m_placeholderLabel->setForegroundRole(QPalette::PlaceholderText);
     connect(m_showAllButton, &QPushButton::clicked, this, &EntryTableView::showAllRequested);
     auto *placeholderLayout = new QVBoxLayout(m_placeholder);
     placeholderLayout->addStretch(1);

@@ -70,13 +70,6 @@ QPushButton *createHeaderButton(const char *name, const QString &text, QAction *
     return button;
 }
 
-QToolButton *createTitleButton(const char *name, QLatin1StringView icon, const QString &text)
-{
-    QToolButton *button = createToolButton(themedIcon(icon, Severity::Muted), text);
-    button->setObjectName(QLatin1StringView(name));
-    return button;
-}
-
 int preferredHeight(const QWidget &widget, int width)
 {
     return widget.hasHeightForWidth() ? widget.heightForWidth(width) : widget.sizeHint().height();
@@ -92,8 +85,9 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_actions(actions),
       m_title(new ElidedLabel),
       m_badgeButton(new QToolButton),
-      m_settingsButton(createTitleButton("trackerSettingsButton", "settings"_L1, tr("Tracker settings"))),
-      m_moreButton(createTitleButton("moreButton", "menu"_L1, tr("Past days, comparison and more"))),
+      m_settingsButton(createToolButton(themedIcon("settings"_L1, Severity::Muted), tr("Tracker settings"))),
+      m_moreButton(
+          createToolButton(themedIcon("menu"_L1, Severity::Muted), tr("Past days, comparison and more"))),
       m_header(new QHBoxLayout),
       m_periodSelector(new PeriodSelector(clock)),
       m_chartButton(createHeaderButton("chartButton", {}, actions.chart)),
@@ -171,6 +165,8 @@ void EntryPage::setupUi()
     m_title->setFont(scaledFont(font(), 1.6, QFont::Bold));
     m_title->setTextFormat(Qt::PlainText);
     m_title->setObjectName(u"pageTitle"_s);
+    m_settingsButton->setObjectName(u"trackerSettingsButton"_s);
+    m_moreButton->setObjectName(u"moreButton"_s);
     m_badgeButton->setObjectName(u"trackerBadgeButton"_s);
     m_badgeButton->setAutoRaise(true);
     m_fieldBox->setObjectName(u"fieldComboBox"_s);

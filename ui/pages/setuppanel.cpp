@@ -2,8 +2,8 @@
 
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/scheduleedit.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>
@@ -23,7 +23,7 @@ SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *p
     : QWidget(parent),
       m_clock(clock),
       m_state(state),
-      m_heading(createWrappingLabel()),
+      m_heading(createHintLabel()),
       m_editorButton(new QPushButton(tr("All Settings…"))),
       m_row(new QHBoxLayout),
       m_saveButton(new QPushButton(tr("Save"))),
@@ -35,7 +35,6 @@ SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *p
     m_closeButton->setObjectName(u"setupCloseButton"_s);
     m_editorButton->setObjectName(u"setupEditorButton"_s);
     m_message->setObjectName(u"setupMessage"_s);
-    m_heading->setForegroundRole(QPalette::PlaceholderText);
 
     auto *footer = new QHBoxLayout;
     footer->addWidget(m_heading, 1);
@@ -129,8 +128,7 @@ void SetupPanel::createInputs()
         auto *column = new QVBoxLayout(cell);
         column->setContentsMargins({});
         column->setSpacing(2);
-        Input &input = m_inputs.emplaceBack(Input{question, createWrappingLabel()});
-        input.title->setText(question.title);
+        Input &input = m_inputs.emplaceBack(Input{question, createWrappingLabel(question.title)});
         column->addWidget(input.title);
         createControl(input, draft.value(question.item, question.answer), *cell);
         column->addStretch();

@@ -1,8 +1,8 @@
 #include "ui/recurring/dueitemdialog.h"
 
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryinputs.h"
+#include "ui/widgets/controls.h"
 
 #include <QLabel>
 
@@ -24,9 +24,7 @@ DueItemDialog::DueItemDialog(const DueItem &item, const TrackerList &trackers, Q
     date->setObjectName(u"dueDateEdit"_s);
     date->setDate(item.day());
     inputs->addInput(u"date"_s, tr("&Date"), date);
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(tr("Your changes apply only to this entry."));
-    explanation->setForegroundRole(QPalette::PlaceholderText);
+    QLabel *explanation = createHintLabel(tr("Your changes apply only to this entry."));
     explanation->setAlignment(Qt::AlignTop);
     addWidget(inputs);
     addWidget(explanation, 1);

@@ -1,10 +1,10 @@
 #include "ui/recurring/recurrenceeditdialog.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/trackers/scheduleedit.h"
+#include "ui/widgets/controls.h"
 
 #include <QFormLayout>
 #include <QLabel>
@@ -36,7 +36,7 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
       m_note(new QLineEdit(m_term.entry.note)),
       m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_until(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
-      m_preview(createWrappingLabel())
+      m_preview(createHintLabel())
 {
     m_inputs->setTrackers(trackers);
     m_inputs->setTracker(tracker);
@@ -56,7 +56,6 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
     m_until->setPlaceholderText(tr("No end"));
     m_until->setDate(m_rule.until);
     m_preview->setObjectName(u"rulePreview"_s);
-    m_preview->setForegroundRole(QPalette::PlaceholderText);
 
     auto *schedule = new QWidget;
     auto *form = new QFormLayout(schedule);

@@ -3,7 +3,7 @@
 #include "models/calendar/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/internal/widgets/widgetutils.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QBoxLayout>
@@ -25,8 +25,7 @@ RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
           createIconButton("delete"_L1, tr("S&top"), tr("End the schedule, and keep the existing entries")))
 {
     setWindowTitle(tr("Recurring Entries"));
-    QLabel *explanation = createWrappingLabel();
-    explanation->setText(
+    QLabel *explanation = createWrappingLabel(
         tr("When one of these entries is due, the tracker and the Today page offer to add it."));
     QPushButton *addButton = createIconButton("add"_L1, tr("&Add…"), tr("Add a recurring entry"));
     addButton->setObjectName(u"addRuleButton"_s);

@@ -8,6 +8,7 @@
 #include "ui/presentation/errortext.h"
 #include "ui/report/reportdocument.h"
 #include "ui/report/reportpreview.h"
+#include "ui/widgets/controls.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -121,8 +122,6 @@ QWidget *ReportDialog::createOptions()
     m_paperSize->addItems({tr("A4"), tr("Letter")}); // In the order of PaperSize.
     m_includesNotes->setObjectName(u"reportNotes"_s);
 
-    auto *trackersLabel = new QLabel(tr("T&rackers:"));
-    trackersLabel->setBuddy(m_trackers);
     auto *form = new QFormLayout;
     form->addRow(tr("P&eriod:"), m_period);
     form->addRow(tr("&From:"), m_from);
@@ -135,7 +134,7 @@ QWidget *ReportDialog::createOptions()
     auto *options = new QWidget;
     auto *layout = new QVBoxLayout(options);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(trackersLabel);
+    layout->addWidget(createBuddyLabel(tr("T&rackers:"), m_trackers));
     layout->addWidget(m_trackers, 1);
     layout->addLayout(form);
     return options;
