@@ -9,6 +9,7 @@
 #include "ui/presentation/theme.h"
 #include "ui/subjects/habit/habitcalendar.h"
 #include "ui/subjects/medication/dosetable.h"
+#include "ui/widgets/controls.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -128,10 +129,7 @@ TrackerChart::TrackerChart(QWidget *parent)
     row->setSpacing(fontMetrics().height());
     row->addLayout(column, 3);
     row->addWidget(m_labelPanel, 1);
-    setTabOrder(m_view, m_calendar);
-    setTabOrder(m_calendar, m_doses);
-    setTabOrder(m_doses, m_labels);
-    setTabOrder(m_labels, m_budgetsButton);
+    chainTabOrder(m_view, {m_calendar, m_doses, m_labels, m_budgetsButton});
 
     connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
     connect(m_labels, &LabelBreakdown::labelActivated, this, &TrackerChart::labelActivated);

@@ -2,6 +2,7 @@
 
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/datetimeedit.h"
+#include "ui/widgets/controls.h"
 
 #include <QHBoxLayout>
 #include <QRadioButton>
@@ -56,9 +57,7 @@ std::optional<QDate> ChangeDateEdit::validate(QDate previousStart, InlineMessage
 
 QWidget *ChangeDateEdit::appendToTabOrder(QWidget *previous)
 {
-    for (QWidget *control : QWidgetList{m_correction, m_change, m_date})
-        setTabOrder(std::exchange(previous, control), control);
-    return previous;
+    return chainTabOrder(previous, {m_correction, m_change, m_date});
 }
 
 } // namespace daybook

@@ -3,6 +3,7 @@
 #include "models/tracker/valuetext.h"
 #include "ui/editor/valueedit.h"
 #include "ui/widgets/choicebuttons.h"
+#include "ui/widgets/controls.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -102,9 +103,7 @@ bool ValueInput::isTyped() const { return m_editor == m_lineEdit; }
 
 void ValueInput::setTabOrderAfter(QWidget *previous)
 {
-    setTabOrder(previous, m_lineEdit);
-    setTabOrder(m_lineEdit, m_checkBox);
-    setTabOrder(m_checkBox, m_buttons);
+    chainTabOrder(previous, {m_lineEdit, m_checkBox, m_buttons});
 }
 
 QWidget *ValueInput::lastInTabOrder() const { return m_buttons; }

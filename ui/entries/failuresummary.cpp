@@ -3,6 +3,7 @@
 #include "sync/internal/problemtext.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
+#include "ui/widgets/controls.h"
 
 #include <DaybookSync/Attempt>
 
@@ -189,9 +190,7 @@ void FailureSummary::addRow(const QString &errorCode)
         m_rows.empty() ? m_conflictsRow->findChild<QPushButton *>() : m_rows.back()->discardButton;
     Row &row = *m_rows.emplace_back(std::make_unique<Row>(errorCode));
     widget()->layout()->addWidget(row.widget.get());
-    setTabOrder(previousButton, row.showButton);
-    setTabOrder(row.showButton, row.retryButton);
-    setTabOrder(row.retryButton, row.discardButton);
+    chainTabOrder(previousButton, {row.showButton, row.retryButton, row.discardButton});
     connect(row.showButton, &QPushButton::clicked, this, [this, errorCode](bool checked) {
         selectCause(checked ? std::optional(errorCode) : std::nullopt);
     });

@@ -140,8 +140,7 @@ void SetupPanel::createInputs()
         for (const auto boxes = cell->findChildren<QCheckBox *>(); QCheckBox * box : boxes)
             setTabOrder(std::exchange(previous, box), box);
     }
-    for (QPushButton *button : {m_saveButton, m_closeButton, m_editorButton})
-        setTabOrder(std::exchange(previous, button), button);
+    chainTabOrder(previous, {m_saveButton, m_closeButton, m_editorButton});
 }
 
 void SetupPanel::createControl(Input &input, const QString &text, QWidget &cell)

@@ -5,7 +5,6 @@
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
-#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
@@ -13,6 +12,7 @@
 #include "ui/presentation/theme.h"
 #include "ui/subjects/habit/habitstrip.h"
 #include "ui/widgets/choicebuttons.h"
+#include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadge>
@@ -280,9 +280,7 @@ void TrackerCard::focusInput()
 
 QWidget *TrackerCard::appendToTabOrder(QWidget *previous)
 {
-    for (QWidget *next : QWidgetList{m_days->todayButton(), m_choices, m_input, m_label, m_addButton})
-        setTabOrder(std::exchange(previous, next), next);
-    return previous;
+    return chainTabOrder(previous, {m_days->todayButton(), m_choices, m_input, m_label, m_addButton});
 }
 
 void TrackerCard::submit()

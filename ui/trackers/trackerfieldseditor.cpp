@@ -170,8 +170,7 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign, row.ratingScale})
         option->setAccessibleDescription(field.name);
     m_grid->addWidget(row.options, gridRow + 2, FieldName, 1, FieldGridWidth);
-    for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign, row.ratingScale})
-        setTabOrder(std::exchange(previous, option), option);
+    previous = chainTabOrder(previous, {row.kind, row.canRunBackward, row.spendingSign, row.ratingScale});
     addControl(row.restoreButton, u"restoreFieldButton"_s, tr("Restore"), FieldFormat, 1);
     m_grid->addWidget(row.removedNote, gridRow + 1, FieldName, 1, FieldFormat);
     m_grid->addWidget(row.error, gridRow + 3, FieldName, 1, FieldGridWidth);

@@ -36,4 +36,11 @@ QToolButton *createToolButton(const QIcon &icon, const QString &name)
     return button;
 }
 
+QWidget *chainTabOrder(QWidget *previous, const QWidgetList &widgets)
+{
+    for (QWidget *widget : widgets)
+        QWidget::setTabOrder(std::exchange(previous, widget), widget);
+    return previous;
+}
+
 } // namespace daybook

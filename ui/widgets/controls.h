@@ -17,4 +17,7 @@ QLabel *createBuddyLabel(const QString &text, QWidget *buddy);
 /// Creates a flat button that shows only \p icon. \p name is its tooltip and its accessible name.
 QToolButton *createToolButton(const QIcon &icon, const QString &name);
 
+/// Places \p widgets after \p previous in the tab order, and returns the last widget of that chain.
+QWidget *chainTabOrder(QWidget *previous, const QWidgetList &widgets);
+
 } // namespace daybook

@@ -62,8 +62,7 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
         if (meter.tariffs.isEmpty())
             addRow(meter.key, {});
     }
-    setTabOrder(m_lastControl, addButton);
-    setTabOrder(addButton, m_currency);
+    chainTabOrder(m_lastControl, {addButton, m_currency});
     updateRows();
     m_rows.last().price->setFocus();
     const QSize sizeInLines(hasMeterColumn || mayBeBilledInEnergy() ? 46 : 38, 20);
