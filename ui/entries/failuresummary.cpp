@@ -7,6 +7,7 @@
 
 #include <DaybookSync/Attempt>
 
+#include <QApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -45,13 +46,6 @@ QString causeText(const FailureGroup &cause)
     return description.advice.isEmpty() ? summary : summary + QLatin1Char(' ') + description.advice;
 }
 
-QPushButton *createSummaryButton(const QString &text)
-{
-    auto *button = new QPushButton(text);
-    button->setAutoDefault(false);
-    return button;
-}
-
 /// Lays out \p icon and \p label in \p row. The caller can append buttons to the returned layout.
 QHBoxLayout *createSummaryRowLayout(QWidget *row, const QIcon &icon, QLabel *label)
 {
@@ -60,8 +54,6 @@ QHBoxLayout *createSummaryRowLayout(QWidget *row, const QIcon &icon, QLabel *lab
     layout->setContentsMargins(2 * margin, margin, margin, margin);
     layout->addWidget(new IconLabel(icon));
     layout->addWidget(label, 1);
-    label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
     return layout;
 }
 
@@ -103,24 +95,21 @@ struct FailureSummary::Row
         discardButton->setAccessibleName(tr("Keep entries: %1").arg(text));
     }
 
-    bool hasFocus() const
-    {
-        return showButton->hasFocus() || retryButton->hasFocus() || discardButton->hasFocus();
-    }
+    bool hasFocus() const { return widget->isAncestorOf(QApplication::focusWidget()); }
 
     QString errorCode;
     bool isLostDeletion = errorCode == clientcode::lostByServer;
     std::unique_ptr<QWidget> widget = std::make_unique<QWidget>();
-    QLabel *label = new QLabel;
-    QPushButton *showButton = createSummaryButton(tr("Show Entries"));
-    QPushButton *retryButton = createSummaryButton(isLostDeletion ? tr("Delete Again") : tr("Retry All"));
-    QPushButton *discardButton = createSummaryButton(tr("Keep Entries"));
+    QLabel *label = createWrappingLabel();
+    QPushButton *showButton = new QPushButton(tr("Show Entries"));
+    QPushButton *retryButton = new QPushButton(isLostDeletion ? tr("Delete Again") : tr("Retry All"));
+    QPushButton *discardButton = new QPushButton(tr("Keep Entries"));
 };
 
 FailureSummary::FailureSummary(QWidget *parent)
     : QScrollArea(parent),
       m_conflictsRow(new QWidget),
-      m_conflictsLabel(new QLabel)
+      m_conflictsLabel(createWrappingLabel())
 {
     setAccessibleName(tr("Needs attention"));
     setFrameShape(NoFrame);
@@ -166,7 +155,7 @@ void FailureSummary::addConflictsRow()
 {
     auto *rowLayout = createSummaryRowLayout(m_conflictsRow, themedIcon("conflict"_L1, Severity::Conflict),
                                              m_conflictsLabel);
-    QPushButton *resolveButton = createSummaryButton(tr("Resolve…"));
+    auto *resolveButton = new QPushButton(tr("Resolve…"));
     resolveButton->setObjectName(u"resolveConflictsButton"_s);
     m_conflictsLabel->setObjectName(u"conflictsLabel"_s);
     resolveButton->setToolTip(tr("Compare both versions and choose which to keep"));
