@@ -660,8 +660,8 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     if (!applyDefaultValue(entry, otherTexts.value(u"note"_s)))
         return {};
     const auto result = validateTexts(entry, otherTexts, locale());
-    if (const auto *error = std::get_if<FieldError>(&result))
-        return showError(error->field, error->text);
+    if (!result)
+        return showError(result.error().field, result.error().text);
 
     const Tracker tracker = shownTracker();
     const RecordId editedId = m_entry ? m_entry->id : RecordId();
@@ -669,7 +669,7 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     if (m_lookup)
         adjacent = m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId);
     const auto original = m_entry ? std::optional(m_entry->fields) : std::nullopt;
-    const auto checked = checkEntry(std::get<EntryFields>(result), tracker, adjacent, original);
+    const auto checked = checkEntry(*result, tracker, adjacent, original);
     if (!checked && traitsOf(tracker).isMainlyNote && checked.error().kind == ErrorKind::InvalidArgument)
         return showError(u"note"_s, tr("The entry is empty. Write something first."));
     if (!checked)
@@ -700,11 +700,11 @@ bool EntryInputs::readValues(EntryFields &entry)
         const auto following =
             bound.isOldMeter ? QList<TrackerField>() : m_fields.mid(m_valueInputs.indexOf(bound.input) + 1);
         const auto result = validateValue(bound.field, text, locale(), following);
-        if (const auto *error = std::get_if<FieldError>(&result)) {
-            showValueError(bound.input, *error);
+        if (!result) {
+            showValueError(bound.input, result.error());
             return false;
         }
-        bound.setValueIn(entry, withTypedSign(shownTracker(), bound.field.key, std::get<Quantity>(result)));
+        bound.setValueIn(entry, withTypedSign(shownTracker(), bound.field.key, *result));
     }
     return true;
 }

@@ -60,8 +60,7 @@ QString excessLengthText(const QString &fieldName, const QString &text, int maxC
 
 FieldError excessValuesError(const QString &text)
 {
-    return {u"values"_s,
-            EntryValidation::tr(
+    return {EntryValidation::tr(
                 "“%1” has more values than the tracker has fields. Enter one number in each field.")
                 .arg(text.trimmed().left(maxQuotedInputLength))};
 }
@@ -69,14 +68,15 @@ FieldError excessValuesError(const QString &text)
 /// Explains why parseValue() has rejected \p text.
 FieldError invalidValueError(const TrackerField &field, const QString &text, const QLocale &locale)
 {
+    const QString excerpt = text.trimmed().left(maxQuotedInputLength);
     const QList<Decimal> candidates = Decimal::parseCandidates(text, locale);
     if (text.trimmed().isEmpty())
-        return {u"values"_s, EntryValidation::tr("Enter a value.")};
+        return {EntryValidation::tr("Enter a value.")};
     if (field.type == FieldType::CheckMark)
-        return {u"values"_s, EntryValidation::tr("Type x to check “%1”, or leave it empty.").arg(field.name)};
+        return {EntryValidation::tr("Type x to check “%1”, or leave it empty.").arg(field.name)};
     if (field.type == FieldType::Rating)
-        return {u"values"_s, EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
-                                 .arg(locale.toString(field.ratingWords.size()), field.name)};
+        return {EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
+                    .arg(locale.toString(field.ratingWords.size()), field.name)};
     if (const QStringList meanings = durationMeanings(field, text, locale); !meanings.isEmpty())
         return ambiguousValueError(text, meanings);
     if (candidates.size() == 2)
@@ -84,8 +84,7 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
                                    {candidates[0].toUserText(locale), candidates[1].toUserText(locale)});
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
-        return {u"values"_s,
-                EntryValidation::tr("The decimal separator is “%1”. Did you mean %2?")
+        return {EntryValidation::tr("The decimal separator is “%1”. Did you mean %2?")
                     .arg(locale.decimalPoint(), suggestion),
                 {suggestion}};
     }
@@ -96,41 +95,36 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
         // Dropping another unit would change the quantity.
         const QString typedUnit = QString(text).remove(withoutUnit(text)).trimmed();
         if (!field.unit.isEmpty() && !isSpellingOf(typedUnit, field.unit))
-            return {u"values"_s,
-                    EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
-                        .arg(text.trimmed().left(maxQuotedInputLength), unitSymbol(field.unit, locale))};
-        return {u"values"_s,
-                EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
+            return {EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
+                        .arg(excerpt, unitSymbol(field.unit, locale))};
+        return {EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
     if (holdsMoney(field) && (text.contains(u'/') || text.contains(u'*')))
-        return {u"values"_s,
-                EntryValidation::tr(
+        return {EntryValidation::tr(
                     "“%1” cannot be calculated. Combine numbers with +, * and /, for example 84/2.")
-                    .arg(text.trimmed().left(maxQuotedInputLength))};
+                    .arg(excerpt)};
     if (text.contains(u'/'))
         return excessValuesError(text);
     if (field.isDuration())
         return {
-            u"values"_s,
             EntryValidation::tr(
                 "“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.")
-                .arg(text.trimmed().left(maxQuotedInputLength))};
-    return {u"values"_s, invalidNumberText(text.trimmed(), locale)};
+                .arg(excerpt)};
+    return {invalidNumberText(text.trimmed(), locale)};
 }
 
 } // namespace
 
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
 {
-    return {u"values"_s,
-            EntryValidation::tr("“%1” can mean %2 or %3. Which one is correct?")
+    return {EntryValidation::tr("“%1” can mean %2 or %3. Which one is correct?")
                 .arg(text.trimmed(), meanings.first(), meanings.last()),
             meanings};
 }
 
-std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                 const QLocale &locale, const QList<TrackerField> &following)
+Result<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
+                                           const QLocale &locale, const QList<TrackerField> &following)
 {
     if (holdsMoney(field) && text.contains(u'/') && !slashDivides(QList<TrackerField>{field} + following))
         return excessValuesError(text);
@@ -139,8 +133,8 @@ std::variant<Quantity, FieldError> validateValue(const TrackerField &field, cons
     return invalidValueError(field, text, locale);
 }
 
-std::variant<EntryFields, FieldError>
-validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale)
+Result<EntryFields, FieldError> validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts,
+                                              const QLocale &locale)
 {
     Fields fields = entry;
     for (const Field &field : entryCollection().fields) {
@@ -149,9 +143,9 @@ validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, con
         const QString text = removeUnstorableCharacters(texts[field.name]);
         const auto value = parseFieldValue(field, text, locale);
         if (!value && field.type == Field::Decimal)
-            return FieldError{field.name, invalidNumberText(text, locale)};
+            return FieldError{invalidNumberText(text, locale), {}, field.name};
         if (!value)
-            return FieldError{field.name, excessLengthText(field.name, text, field.maximumCodePoints)};
+            return FieldError{excessLengthText(field.name, text, field.maximumCodePoints), {}, field.name};
         fields.set(field.name, *value);
     }
     return EntryFields::from(fields);

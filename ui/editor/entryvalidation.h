@@ -2,8 +2,6 @@
 
 #include "models/checks/checkedentry.h"
 
-#include <variant>
-
 namespace daybook {
 
 /// The most characters of an invalid input that an error message quotes.
@@ -12,9 +10,9 @@ constexpr qsizetype maxQuotedInputLength = 40;
 /// Explains how to correct an invalid input.
 struct FieldError
 {
-    QString field; ///< The name in entryCollection().
     QString text;
     QStringList suggestions{}; ///< Values that the user may have meant, formatted for the locale.
+    QString field = QStringLiteral("values"); ///< The name in entryCollection().
 };
 
 /// Returns an error that suggests the two \p meanings of \p text.
@@ -22,16 +20,15 @@ FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
 
 /// Converts \p text to a value of \p field. The \p following fields of the tracker determine whether
 /// slashDivides().
-std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                 const QLocale &locale,
-                                                 const QList<TrackerField> &following = {});
+Result<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
+                                           const QLocale &locale, const QList<TrackerField> &following = {});
 
 /// Returns \p entry with the optional fields in \p texts replaced, or the first error. The keys of \p texts
 /// are names in entryCollection().
 ///
 /// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
-std::variant<EntryFields, FieldError>
-validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale);
+Result<EntryFields, FieldError> validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts,
+                                              const QLocale &locale);
 
 /// Explains why \p name is too long for a tracker. Returns an empty string if it is not.
 QString trackerNameProblem(const QString &name);

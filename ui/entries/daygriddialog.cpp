@@ -275,20 +275,20 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
             return {};
         }
         const auto value = validateValue(m_fields[column], texts[column], locale(), m_fields.mid(column + 1));
-        if (const auto *error = std::get_if<FieldError>(&value)) {
-            showCellError(day, column, error->text);
+        if (!value) {
+            showCellError(day, column, value.error().text);
             return {};
         }
         const QString key = m_fields.at(column).key;
-        entry.setValue(key, withTypedSign(m_tracker, key, std::get<Quantity>(value)));
+        entry.setValue(key, withTypedSign(m_tracker, key, *value));
     }
     const auto result =
         validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());
-    if (const auto *error = std::get_if<FieldError>(&result)) {
-        showCellError(day, int(m_fields.size()), error->text);
+    if (!result) {
+        showCellError(day, int(m_fields.size()), result.error().text);
         return {};
     }
-    return std::get<EntryFields>(result);
+    return *result;
 }
 
 /// Returns \p draft as a checked entry, or shows an error or a question. A draft is confirmed if the user

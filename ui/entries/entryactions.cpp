@@ -38,14 +38,6 @@ QString confirmationSummary(const Collection &collection, const Fields &fields, 
     return time.isEmpty() ? headline : headline + u", "_s + time;
 }
 
-/// Explains why \p text cannot be stored as a label. Returns an empty string if it can.
-QString labelProblem(const QString &text)
-{
-    const auto result = validateTexts({}, {{u"label"_s, text}}, QLocale());
-    const auto *error = std::get_if<FieldError>(&result);
-    return error ? error->text : QString();
-}
-
 } // namespace
 
 EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, const EntryLookup *lookup,
@@ -227,10 +219,10 @@ void EntryActions::changeLabel()
                 tr("&Label for %Ln entry(s):", nullptr, static_cast<int>(ids.size())),
                 tr("Leave the field empty to remove the label."), suggestions, first.label},
                [this, ids](const QString &label) {
-                   QString problem = labelProblem(label);
-                   if (problem.isEmpty())
-                       Q_EMIT labelChangeRequested(ids, label);
-                   return problem;
+                   if (const auto result = validateTexts({}, {{u"label"_s, label}}, QLocale()); !result)
+                       return result.error().text;
+                   Q_EMIT labelChangeRequested(ids, label);
+                   return QString();
                });
 }
 

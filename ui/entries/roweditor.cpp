@@ -181,11 +181,9 @@ void RowEditor::save()
         draft.setValue(m_field.key, std::nullopt);
     } else if (hasUnsavedText()) { // The initial text of a duration or a converted value is rounded.
         const auto value = validateValue(m_field, text(), m_table->locale());
-        if (const auto *error = std::get_if<FieldError>(&value)) {
-            m_message->showSuggestions(error->text, error->suggestions, m_edit);
-            return;
-        }
-        draft.setValue(m_field.key, std::get<Quantity>(value));
+        if (!value)
+            return m_message->showSuggestions(value.error().text, value.error().suggestions, m_edit);
+        draft.setValue(m_field.key, *value);
     }
     if (draft == m_entry.fields)
         close();

@@ -287,21 +287,18 @@ void TrackerCard::submit()
 {
     EntryFields fields{};
     fields.trackerId = m_tracker.id;
+    QMap<QString, QString> texts{{u"label"_s, label()}};
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
-    if (traitsOf(m_tracker).isMainlyNote && !text().isEmpty()) {
-        const auto entry = validateTexts(fields, {{u"note"_s, text()}}, locale());
-        if (const auto *error = std::get_if<FieldError>(&entry))
-            return showError(error->text);
-        fields = std::get<EntryFields>(entry);
-    } else if (addsDefault) {
+    if (traitsOf(m_tracker).isMainlyNote && !text().isEmpty())
+        texts[u"note"_s] = text();
+    else if (addsDefault)
         fields.setValue(m_tracker.visibleFields().constFirst().key, m_tracker.defaultValue);
-    } else if (!parseValues(m_typedFor, valuesText(), fields, locale())) {
+    else if (!parseValues(m_typedFor, valuesText(), fields, locale()))
         return explainInvalidInput();
-    }
-    const auto labeled = validateTexts(fields, {{u"label"_s, label()}}, locale());
-    if (const auto *error = std::get_if<FieldError>(&labeled))
-        return showError(error->text);
-    Q_EMIT addRequested(std::get<EntryFields>(labeled));
+    const auto entry = validateTexts(fields, texts, locale());
+    if (!entry)
+        return showError(entry.error().text);
+    Q_EMIT addRequested(*entry);
 }
 
 void TrackerCard::submitRating(int index)
@@ -317,15 +314,13 @@ void TrackerCard::submitRating(int index)
 void TrackerCard::explainInvalidInput()
 {
     const QList<TrackerField> fields = m_tracker.visibleFields();
-    FieldError problem{{},
-                       tr("“%1” is not valid. Enter numbers in this order: %2.")
+    FieldError problem{tr("“%1” is not valid. Enter numbers in this order: %2.")
                            .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker))};
     if (const QStringList meanings = possibleMeanings(text(), fields, locale()); meanings.size() > 1) {
         problem = ambiguousValueError(text(), meanings);
     } else if (fields.size() == 1 || text().isEmpty() || traitsOf(m_tracker).hasPayments) {
-        const auto value = validateValue(fields.first(), text(), locale());
-        if (const auto *error = std::get_if<FieldError>(&value))
-            problem = *error;
+        if (const auto value = validateValue(fields.first(), text(), locale()); !value)
+            problem = value.error();
     }
     m_message->showSuggestions(problem.text, problem.suggestions, m_input);
     m_input->setFocus();

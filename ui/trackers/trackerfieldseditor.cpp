@@ -381,9 +381,9 @@ Result<std::optional<Quantity>> TrackerFieldsEditor::parseOptional(const QLineEd
     if (stored && !isRetyped && text == formatValue(field, *stored, locale))
         return stored;
     const auto value = validateValue(field, text, locale);
-    if (const auto *error = std::get_if<FieldError>(&value))
-        return Error{ErrorKind::InvalidValue, error->text};
-    return std::optional(std::get<Quantity>(value));
+    if (!value)
+        return Error{ErrorKind::InvalidValue, value.error().text};
+    return std::optional(*value);
 }
 
 /// Returns the field that \p row describes, or shows an error.

@@ -122,12 +122,11 @@ void LabelBudgetDialog::save()
         keptKeys.insert(foldCase(label));
         if (unchangedBudget(row))
             continue;
-        const auto value = validateValue(m_field, row.amount->text(), locale());
-        if (const auto *error = std::get_if<FieldError>(&value))
-            return fail(row.amount, error->text);
-        const Quantity limit = std::get<Quantity>(value);
-        if (const auto result = setLabelBudget(edited, label, limit, m_start); !result) {
-            if (limit.number <= Decimal())
+        const auto limit = validateValue(m_field, row.amount->text(), locale());
+        if (!limit)
+            return fail(row.amount, limit.error().text);
+        if (const auto result = setLabelBudget(edited, label, *limit, m_start); !result) {
+            if (limit->number <= Decimal())
                 return fail(row.amount, result.error().detail);
             return fail(row.label, result.error().detail);
         }
