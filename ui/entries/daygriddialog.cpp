@@ -242,11 +242,13 @@ bool DayGridDialog::eventFilter(QObject *watched, QEvent *event)
     return true;
 }
 
-void DayGridDialog::showCellError(QDate day, int column, const QString &text)
+/// Shows \p text and focuses the cell. Returns std::nullopt, which the caller can pass on.
+std::nullopt_t DayGridDialog::showCellError(QDate day, int column, const QString &text)
 {
     showMessage(tr("%1: %2").arg(dayText(day, m_today, locale()), text));
     m_table->setCurrentCell(static_cast<int>(m_firstDay.daysTo(day)), column);
     m_table->setFocus();
+    return std::nullopt;
 }
 
 /// Returns the entry that the row of \p day describes, or shows an error.
@@ -259,35 +261,27 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
         const bool isAfterMidnight = typed->time.hour() < m_calendar.dayStartHour();
         const QDate date = isAfterMidnight ? day.addDays(1) : day;
         const QList<OffsetDateTime> times = resolveLocalTime(QDateTime(date, typed->time, utcZone));
-        if (times.isEmpty()) {
-            showCellError(
+        if (times.isEmpty())
+            return showCellError(
                 day, 0, tr("This time does not exist because the clocks move forward. Choose another time."));
-            return {};
-        }
         entry.recordedAt = times.first();
     }
     for (int column = 0; column < m_fields.size(); ++column) {
         if (texts[column].isEmpty())
             continue;
         const QStringList meanings = possibleMeanings(texts[column], m_fields.mid(column), locale());
-        if (meanings.size() > 1) {
-            showCellError(day, column, ambiguousValueError(texts[column], meanings).text);
-            return {};
-        }
+        if (meanings.size() > 1)
+            return showCellError(day, column, ambiguousValueError(texts[column], meanings).text);
         const auto value = validateValue(m_fields[column], texts[column], locale(), m_fields.mid(column + 1));
-        if (!value) {
-            showCellError(day, column, value.error().text);
-            return {};
-        }
+        if (!value)
+            return showCellError(day, column, value.error().text);
         const QString key = m_fields.at(column).key;
         entry.setValue(key, withTypedSign(m_tracker, key, *value));
     }
     const auto result =
         validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());
-    if (!result) {
-        showCellError(day, int(m_fields.size()), result.error().text);
-        return {};
-    }
+    if (!result)
+        return showCellError(day, int(m_fields.size()), result.error().text);
     return *result;
 }
 
@@ -297,10 +291,8 @@ std::optional<CheckedEntry> DayGridDialog::checkDay(const EntryFields &draft, co
 {
     const QDate day = m_calendar.dayOf(draft.recordedAt);
     const auto checked = checkEntry(draft, m_tracker, adjacent);
-    if (!checked) {
-        showCellError(day, 0, entryErrorText(checked.error()));
-        return {};
-    }
+    if (!checked)
+        return showCellError(day, 0, entryErrorText(checked.error()));
     // When copying a paper log, the user may type a day that is already recorded.
     const bool isRecorded = std::ranges::any_of(adjacent.earlier + adjacent.later, [&](const Entry &other) {
         return m_calendar.dayOf(other.fields.recordedAt) == day &&
@@ -316,8 +308,7 @@ std::optional<CheckedEntry> DayGridDialog::checkDay(const EntryFields &draft, co
         column = std::ranges::find(m_fields, question->field.key, &TrackerField::key) - m_fields.begin();
         text = question->question(locale());
     }
-    showCellError(day, int(column), text + u' ' + tr("To keep the value, choose Add Entries again."));
-    return {};
+    return showCellError(day, int(column), text + u' ' + tr("To keep the value, choose Add Entries again."));
 }
 
 /// Calls checkDay() for each of \p drafts, with its stored and its typed neighbors.
@@ -353,8 +344,10 @@ void DayGridDialog::save()
         m_time->setFocus();
         return showMessage(m_time->errorText());
     }
-    if (m_texts.isEmpty())
-        return showCellError(m_firstDay, 0, tr("Type a value for at least one day."));
+    if (m_texts.isEmpty()) {
+        showCellError(m_firstDay, 0, tr("Type a value for at least one day."));
+        return;
+    }
     QList<EntryFields> entries;
     for (auto day = m_texts.keyBegin(); day != m_texts.keyEnd(); ++day) {
         const auto entry = readDay(*day);

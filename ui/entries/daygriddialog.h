@@ -46,7 +46,7 @@ private:
     void storeCell(int row, int column);
     int firstInputColumn() const;
     void advance();
-    void showCellError(QDate day, int column, const QString &text);
+    std::nullopt_t showCellError(QDate day, int column, const QString &text);
     std::optional<EntryFields> readDay(QDate day);
     std::optional<CheckedEntry> checkDay(const EntryFields &draft, const AdjacentEntries &adjacent);
     std::optional<QList<CheckedEntry>> checkDays(const QList<EntryFields> &drafts);
