@@ -69,10 +69,12 @@ QHBoxLayout *TrackerDialog::addRows(QLayout *rows, QPushButton *addButton)
     return footerRow;
 }
 
-void TrackerDialog::showMessage(const QString &text)
+void TrackerDialog::showMessage(const QString &text, QWidget *control)
 {
     m_message->showError(text);
     growToFit(*this);
+    if (control)
+        control->setFocus();
 }
 
 void TrackerDialog::showError(const Error &error) { showMessage(describe(error)); }

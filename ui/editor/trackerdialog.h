@@ -25,8 +25,8 @@ public:
 
     /// Adds \p widget below the previous contents.
     void addWidget(QWidget *widget, int stretch = 0);
-    /// Shows \p text above the buttons.
-    void showMessage(const QString &text);
+    /// Shows \p text above the buttons, and focuses \p control unless it is null.
+    void showMessage(const QString &text, QWidget *control = nullptr);
     /// Reports that the request has failed with \p error.
     virtual void showError(const Error &error);
 

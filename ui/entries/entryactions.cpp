@@ -112,12 +112,10 @@ QLineEdit *EntryActions::askForText(const TextPrompt &prompt,
         dialog->addWidget(prompt.details);
     connect(dialog, &TrackerDialog::submitted, this, [dialog, edit, submit] {
         const QString problem = submit(TrackerDialog::cleanText(*edit));
-        if (problem.isEmpty()) {
+        if (problem.isEmpty())
             dialog->accept();
-            return;
-        }
-        dialog->showMessage(problem);
-        edit->setFocus();
+        else
+            dialog->showMessage(problem, edit);
     });
     edit->setFocus();
     dialog->open();

@@ -32,13 +32,10 @@ DueItemDialog::DueItemDialog(const DueItem &item, const TrackerList &trackers, Q
     inputs->focusFirstValue();
 
     const auto add = [this, inputs, note, date] {
-        if (!date->value()) {
-            showMessage(date->errorText());
-            date->setFocus();
-        } else if (const auto entry =
-                       inputs->validate(EntryTime(date->date()), {{u"note"_s, note->text()}})) {
+        if (!date->value())
+            showMessage(date->errorText(), date);
+        else if (const auto entry = inputs->validate(EntryTime(date->date()), {{u"note"_s, note->text()}}))
             Q_EMIT addRequested(*entry);
-        }
     };
     connect(this, &TrackerDialog::submitted, this, add);
     connect(inputs, &EntryInputs::submitRequested, this, add);

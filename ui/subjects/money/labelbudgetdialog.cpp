@@ -107,10 +107,6 @@ void LabelBudgetDialog::updatePeriods()
 
 void LabelBudgetDialog::save()
 {
-    const auto fail = [this](QLineEdit *edit, const QString &text) {
-        showMessage(text);
-        edit->setFocus();
-    };
     Tracker edited = m_tracker;
     QSet<QString> keptKeys;
     for (const Row &row : std::as_const(m_rows)) {
@@ -118,17 +114,18 @@ void LabelBudgetDialog::save()
             continue;
         const QString label = cleanText(*row.label);
         if (keptKeys.contains(foldCase(label)))
-            return fail(row.label, tr("“%1” has two budgets. Clear the amount of one of them.").arg(label));
+            return showMessage(tr("“%1” has two budgets. Clear the amount of one of them.").arg(label),
+                               row.label);
         keptKeys.insert(foldCase(label));
         if (unchangedBudget(row))
             continue;
         const auto limit = validateValue(m_field, row.amount->text(), locale());
         if (!limit)
-            return fail(row.amount, limit.error().text);
+            return showMessage(limit.error().text, row.amount);
         if (const auto result = setLabelBudget(edited, label, *limit, m_start); !result) {
             if (limit->number <= Decimal())
-                return fail(row.amount, result.error().detail);
-            return fail(row.label, result.error().detail);
+                return showMessage(result.error().detail, row.amount);
+            return showMessage(result.error().detail, row.label);
         }
     }
     for (const auto &[key, budget] : std::as_const(m_budgets).asKeyValueRange()) {
