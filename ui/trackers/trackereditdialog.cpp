@@ -94,7 +94,10 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, Mode mode, Calendar
     connect(m_monthStart, &QSpinBox::valueChanged, this, onEdited);
     connect(m_fields, &TrackerFieldsEditor::edited, this, onEdited);
     connect(m_formulas, &FormulaEditor::edited, this, onEdited);
-    connect(this, &TrackerDialog::submitted, this, &TrackerEditDialog::save);
+    connect(this, &TrackerDialog::submitted, this, [this] {
+        if (Tracker edited = m_tracker; applyTo(edited))
+            Q_EMIT saveRequested(edited, targetStart(edited));
+    });
 
     updateRows();
     m_hadTargetDaysRow = !m_targetDays->isHidden();
@@ -457,15 +460,12 @@ QDate TrackerEditDialog::targetStart(const Tracker &edited) const
     return m_calendar.withMonthStart(edited.monthStartDay).period(edited.targetPeriod, m_today).range.from;
 }
 
-void TrackerEditDialog::save()
+bool TrackerEditDialog::applyTo(Tracker &tracker)
 {
-    Tracker tracker = m_tracker;
     if (m_name->text() != m_tracker.name)
         tracker.name = cleanText(*m_name);
-    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty()) {
-        fail(m_nameError, m_name, problem);
-        return;
-    }
+    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty())
+        return fail(m_nameError, m_name, problem);
     tracker.color = m_color->currentData().toString();
     tracker.kind = static_cast<TrackerKind>(m_kind->currentIndex());
     tracker.targetPeriod = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
@@ -473,24 +473,20 @@ void TrackerEditDialog::save()
     tracker.group = cleanText(*m_group);
     if (!m_fields->applyTo(tracker) || !applyGoal(tracker) || !m_formulas->applyTo(tracker) ||
         !applyReminder(tracker))
-        return;
-    if (!m_targetDays->isHidden() && !m_targetDays->schedule()) {
-        fail(m_targetDaysError, m_targetDays, tr("Select at least one day."));
-        return;
-    }
+        return false;
+    if (!m_targetDays->isHidden() && !m_targetDays->schedule())
+        return fail(m_targetDaysError, m_targetDays, tr("Select at least one day."));
     if (!m_targetDays->isHidden())
         tracker.targetDays = *m_targetDays->schedule();
     else if (m_hadTargetDaysRow)
         tracker.targetDays = {};
     const auto defaultValue =
         TrackerFieldsEditor::parseOptional(*m_defaultValue, tracker.fields.first(), m_tracker.defaultValue);
-    if (!defaultValue) {
-        fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
-        return;
-    }
+    if (!defaultValue)
+        return fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
     tracker.defaultValue = *defaultValue;
     tracker.isSetupPending = false;
-    Q_EMIT saveRequested(tracker, targetStart(tracker));
+    return true;
 }
 
 } // namespace daybook

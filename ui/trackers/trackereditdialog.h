@@ -57,7 +57,7 @@ private:
     void updateRows();
     void fitContents();
     QDate targetStart(const Tracker &edited) const;
-    void save();
+    bool applyTo(Tracker &tracker);
 
     Tracker m_tracker;
     Calendar m_calendar;

@@ -386,8 +386,8 @@ Result<std::optional<Quantity>> TrackerFieldsEditor::parseOptional(const QLineEd
     return std::optional(*value);
 }
 
-/// Returns the field that \p row describes, or shows an error.
-std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
+/// Returns the field of \p tracker that \p row describes, or shows an error.
+std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row, const Tracker &tracker) const
 {
     const auto fail = [&row](QLineEdit *edit, const QString &text) {
         row.error->showError(text);
@@ -423,6 +423,11 @@ std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
     }
     if (field.upperLimit() && field.lowerLimit() > field.upperLimit())
         return fail(row.minimum, tr("The minimum is above the maximum. Correct or clear one of them."));
+    if (rescalesRating(tracker, field))
+        return fail(row.ratingScale,
+                    tr("Another scale would change the meaning of the ratings in “%1”. Keep the "
+                       "number of ratings, or add a new field.")
+                        .arg(field.name));
     return field;
 }
 
@@ -439,16 +444,9 @@ bool TrackerFieldsEditor::applyTo(Tracker &tracker)
                 tracker.fields.append(row.field);
             continue;
         }
-        const std::optional<TrackerField> field = readRow(row);
+        const std::optional<TrackerField> field = readRow(row, tracker);
         if (!field)
             return false;
-        if (rescalesRating(tracker, *field)) {
-            row.error->showError(tr("Another scale would change the meaning of the ratings in “%1”. Keep the "
-                                    "number of ratings, or add a new field.")
-                                     .arg(field->name));
-            row.ratingScale->setFocus();
-            return false;
-        }
         if (field->key.isEmpty())
             tracker.addField(*field);
         else

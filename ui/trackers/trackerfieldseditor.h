@@ -84,7 +84,7 @@ private:
     void updateRows();
     bool isRestorable(const Row &row) const { return m_isStored && !row.field.key.isEmpty(); }
     static TrackerField withFormat(const Row &row);
-    std::optional<TrackerField> readRow(const Row &row) const;
+    std::optional<TrackerField> readRow(const Row &row, const Tracker &tracker) const;
 
     bool m_isStored;
     bool m_showsAllOptions = false;
