@@ -76,43 +76,39 @@ QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edite
 TrackerActions::TrackerActions(const Clock &clock, const AccountState &state, QWidget *window)
     : QObject(window),
       m_window(window),
-      m_separator(new QAction(this)),
       m_clock(clock),
       m_state(state)
 {
-    const auto createAction = [this](const QString &objectName, const QString &text,
-                                     void (TrackerActions::*slot)()) {
+    const auto createAction = [this](const QString &objectName, const QString &text, const auto &slot) {
         auto *action = new QAction(text, this);
         action->setObjectName(objectName);
         connect(action, &QAction::triggered, this, slot);
         return action;
     };
     m_newAction = createAction(u"newTrackerAction"_s, tr("&New Tracker…"), &TrackerActions::chooseTemplate);
-    m_editAction = createAction(u"editTrackerAction"_s, tr("&Edit Tracker…"), &TrackerActions::edit);
-    m_renameAction = createAction(u"renameTrackerAction"_s, tr("&Rename…"), &TrackerActions::rename);
-    m_moveUpAction = createAction(u"moveTrackerUpAction"_s, tr("Move &Up"), &TrackerActions::moveUp);
-    m_moveDownAction = createAction(u"moveTrackerDownAction"_s, tr("Move Do&wn"), &TrackerActions::moveDown);
-    m_moveUpAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Up);
-    m_moveDownAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Down);
-    m_mergeAction = createAction(u"mergeTrackerAction"_s, tr("&Merge Into…"), &TrackerActions::merge);
+    QAction *editAction = createAction(u"editTrackerAction"_s, tr("&Edit Tracker…"), &TrackerActions::edit);
+    QAction *renameAction = createAction(u"renameTrackerAction"_s, tr("&Rename…"), &TrackerActions::rename);
+    QAction *moveUpAction = createAction(u"moveTrackerUpAction"_s, tr("Move &Up"), [this] { move(-1); });
+    QAction *moveDownAction = createAction(u"moveTrackerDownAction"_s, tr("Move Do&wn"), [this] { move(1); });
+    moveUpAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Up);
+    moveDownAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Down);
+    QAction *mergeAction = createAction(u"mergeTrackerAction"_s, tr("&Merge Into…"),
+                                        [this] { mergeInto(currentTracker().id, {}); });
     m_archiveAction = createAction(u"archiveTrackerAction"_s, {}, &TrackerActions::toggleArchived);
-    m_deleteAction =
+    QAction *deleteAction =
         createAction(u"deleteTrackerAction"_s, tr("&Delete Tracker…"), &TrackerActions::confirmDeletion);
     m_newAction->setIcon(themedIcon("add"_L1));
     m_newAction->setShortcut(Qt::CTRL | Qt::Key_T);
-    m_editAction->setIcon(themedIcon("edit"_L1));
-    m_renameAction->setShortcut(Qt::Key_F2);
-    m_deleteAction->setIcon(themedIcon("delete"_L1));
-    m_separator->setSeparator(true);
+    editAction->setIcon(themedIcon("edit"_L1));
+    renameAction->setShortcut(Qt::Key_F2);
+    deleteAction->setIcon(themedIcon("delete"_L1));
+    auto *separator = new QAction(this);
+    separator->setSeparator(true);
+    m_trackerActions = {editAction, renameAction, moveUpAction,    moveDownAction,
+                        separator,  mergeAction,  m_archiveAction, deleteAction};
     updateActions();
     connect(&state, &AccountState::trackersChanged, this, &TrackerActions::updateActions);
     connect(&state, &AccountState::aboutToReset, this, &TrackerActions::closeDialogs);
-}
-
-QList<QAction *> TrackerActions::currentTrackerActions() const
-{
-    return {m_editAction, m_renameAction, m_moveUpAction,  m_moveDownAction,
-            m_separator,  m_mergeAction,  m_archiveAction, m_deleteAction};
 }
 
 void TrackerActions::setCurrentTracker(const std::optional<RecordId> &id)
@@ -130,7 +126,7 @@ Tracker TrackerActions::currentTracker() const
 
 void TrackerActions::updateActions()
 {
-    for (QAction *action : currentTrackerActions())
+    for (QAction *action : std::as_const(m_trackerActions))
         action->setEnabled(m_currentId.has_value());
     const bool isArchived = m_currentId && currentTracker().isArchived();
     m_archiveAction->setText(isArchived ? tr("Un&archive") : tr("&Archive"));

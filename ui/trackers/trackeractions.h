@@ -26,7 +26,7 @@ public:
 
     QAction *newAction() const { return m_newAction; }
     /// Returns the actions that apply to the current tracker, in menu order and with separators.
-    QList<QAction *> currentTrackerActions() const;
+    QList<QAction *> currentTrackerActions() const { return m_trackerActions; }
 
     /// Selects the tracker to which the actions apply. Without \p id, only newAction() is enabled.
     void setCurrentTracker(const std::optional<RecordId> &id);
@@ -112,11 +112,8 @@ private:
     void openDialog(QDialog *dialog);
     void chooseTemplate();
     void editCustomTracker(Tracker definition);
-    void moveUp() { move(-1); }
-    void moveDown() { move(1); }
     void move(int step);
     void rename();
-    void merge() { mergeInto(currentTracker().id, {}); }
     void toggleArchived();
     void confirmDeletion();
 
@@ -130,14 +127,8 @@ private:
 
     QWidget *m_window;
     QAction *m_newAction = nullptr;
-    QAction *m_editAction = nullptr;
-    QAction *m_renameAction = nullptr;
-    QAction *m_moveUpAction = nullptr;
-    QAction *m_moveDownAction = nullptr;
-    QAction *m_mergeAction = nullptr;
     QAction *m_archiveAction = nullptr;
-    QAction *m_deleteAction = nullptr;
-    QAction *m_separator;
+    QList<QAction *> m_trackerActions;
 
     const Clock &m_clock;
     const AccountState &m_state;
