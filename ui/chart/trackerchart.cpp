@@ -131,7 +131,6 @@ TrackerChart::TrackerChart(QWidget *parent)
     row->addWidget(m_labelPanel, 1);
     chainTabOrder(m_view, {m_calendar, m_doses, m_labels, m_budgetsButton});
 
-    connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
     connect(m_labels, &LabelBreakdown::labelActivated, this, &TrackerChart::labelActivated);
     connect(m_budgetsButton, &QPushButton::clicked, this, &TrackerChart::labelBudgetsRequested);
     updateLegend();
@@ -144,10 +143,6 @@ void TrackerChart::setStatistics(const TrackerStatistics &statistics)
     m_doses->setStatistics(statistics);
     updateLegend();
 }
-
-void TrackerChart::clear() { setStatistics({}); }
-
-void TrackerChart::setSelectedEntry(const std::optional<RecordId> &id) { m_view->setCurrentEntry(id); }
 
 /// Updates the legend, the caption and the label breakdown. Reuses the buttons, so that they keep the focus.
 void TrackerChart::updateLegend()

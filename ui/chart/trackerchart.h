@@ -31,16 +31,12 @@ public:
     explicit TrackerChart(QWidget *parent = nullptr);
 
     /// Replaces the data. The user's choice of fields is kept for each tracker while the widget exists.
+    /// Default-constructed \p statistics show an empty area.
     void setStatistics(const TrackerStatistics &statistics);
-    /// Shows an empty area until the next setStatistics().
-    void clear();
+    ChartView &view() { return *m_view; }
     HabitCalendar &calendar() { return *m_calendar; }
-    /// Highlights the point of the entry \p id, or no point if the chart does not contain that entry.
-    void setSelectedEntry(const std::optional<RecordId> &id);
 
 Q_SIGNALS:
-    /// Emitted when the user clicks a point or a bar, or presses Enter on it.
-    void entryActivated(const daybook::RecordId &id);
     /// Emitted when the user clicks \p label in the totals by label, or presses Enter on it.
     void labelActivated(const QString &label);
     void labelBudgetsRequested(); ///< Emitted when the user clicks the button below the totals by label.

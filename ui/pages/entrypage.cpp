@@ -8,6 +8,7 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/actions/mainwindowactions.h"
+#include "ui/chart/chartview.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
@@ -143,12 +144,12 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         if (const auto record = unsyncedTrackerRecord())
             Q_EMIT trackerBadgeClicked(*record);
     });
-    connect(m_chart, &TrackerChart::entryActivated, this, [this](const RecordId &id) {
+    connect(&m_chart->view(), &ChartView::entryActivated, this, [this](const RecordId &id) {
         if (!m_hasRoomForBoth)
             setChartShown(false);
         m_browser->revealEntry(id);
     });
-    connect(m_browser, &EntryBrowser::detailsRequested, m_chart, &TrackerChart::setSelectedEntry);
+    connect(m_browser, &EntryBrowser::detailsRequested, &m_chart->view(), &ChartView::setCurrentEntry);
     connect(m_browser, &EntryBrowser::detailsCloseRequested, actions.syncDetails, &QAction::trigger);
     connect(m_browser, &EntryBrowser::showAllRequested, this, [this] {
         if (isSyncPage())
@@ -251,7 +252,7 @@ void EntryPage::setDestination(const Destination &destination)
     if (destination.page == Destination::Page::Tracker)
         m_tracker = m_state.trackers().forId(destination.trackerId);
     m_isChartReplacingTable = false;
-    m_chart->clear();
+    m_chart->setStatistics({});
     m_browser->setUnlikelyEntries({});
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
     m_tiles->setFigures(QList<Figure>(m_tracker && m_tracker->stored.latestEntryAt ? 4 : 0));

@@ -122,7 +122,7 @@ private Q_SLOTS:
         TrackerChart chart;
         auto *view = childNamed<ChartView>(chart, "chartView");
         QCOMPARE(QAccessible::queryAccessibleInterface(view)->role(), QAccessible::Chart);
-        QSignalSpy activated(&chart, &TrackerChart::entryActivated);
+        QSignalSpy activated(&chart.view(), &ChartView::entryActivated);
         const auto activateAfter = [&](const QList<Qt::Key> &keys) {
             for (const Qt::Key key : keys + QList{Qt::Key_Return})
                 QTest::keyClick(view, key);
@@ -168,7 +168,7 @@ private Q_SLOTS:
         buttons[0]->click();
         buttons[2]->click();
         QVERIFY(shown.items().isEmpty());
-        chart.clear();
+        chart.setStatistics({});
         chart.setStatistics(statistics(pressure, {}));
         QCOMPARE(shown.fields(), (QList<qsizetype>{1, 2}));
     }
