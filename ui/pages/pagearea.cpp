@@ -9,6 +9,7 @@
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/today/todaypage.h"
+#include "ui/today/welcomepage.h"
 
 #include <QAction>
 #include <QApplication>
@@ -240,11 +241,12 @@ void PageArea::createTodayPage()
     dueItems->setDestination({Destination::Page::Today});
     connectDueItems(*dueItems);
     connect(m_todayPage, &TodayPage::dayCheckRequested, this, &PageArea::dayCheckRequested);
-    connect(m_todayPage, &TodayPage::sampleDataRequested, this, &PageArea::sampleDataRequested);
     connect(m_todayPage, &TodayPage::addEntryRequested, this, &PageArea::quickAddRequested);
-    connect(m_todayPage, &TodayPage::templateChosen, this, &PageArea::templateChosen);
-    connect(m_todayPage, &TodayPage::importRequested, m_actions.importEntries, &QAction::trigger);
-    connect(m_todayPage, &TodayPage::signInRequested, m_actions.signIn, &QAction::trigger);
+    const WelcomePage *welcome = &m_todayPage->welcomePage();
+    connect(welcome, &WelcomePage::sampleDataRequested, this, &PageArea::sampleDataRequested);
+    connect(welcome, &WelcomePage::templateChosen, this, &PageArea::templateChosen);
+    connect(welcome, &WelcomePage::importRequested, m_actions.importEntries, &QAction::trigger);
+    connect(welcome, &WelcomePage::signInRequested, m_actions.signIn, &QAction::trigger);
     connect(m_todayPage, &TodayPage::trackerRequested, this,
             [this](const RecordId &id) { activatePage(Destination::forTracker(id)); });
     connect(m_todayPage, &TodayPage::entryFormRequested, this,

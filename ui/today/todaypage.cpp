@@ -89,10 +89,6 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
     m_welcomePage->setViewState(state.status());
     updateCards(CardPositions::Reset);
 
-    connect(m_welcomePage, &WelcomePage::templateChosen, this, &TodayPage::templateChosen);
-    connect(m_welcomePage, &WelcomePage::importRequested, this, &TodayPage::importRequested);
-    connect(m_welcomePage, &WelcomePage::sampleDataRequested, this, &TodayPage::sampleDataRequested);
-    connect(m_welcomePage, &WelcomePage::signInRequested, this, &TodayPage::signInRequested);
     connect(&state, &AccountState::statusChanged, m_welcomePage, &WelcomePage::setViewState);
     connect(&state, &AccountState::trackersChanged, this, &TodayPage::updateVisibleCards);
     connect(&state, &AccountState::summariesChanged, this, &TodayPage::updateVisibleCards);
@@ -132,9 +128,8 @@ void TodayPage::reset()
 
 void TodayPage::entryAdded()
 {
-    if (!m_pendingCard)
-        return;
-    m_pendingCard->clear();
+    if (m_pendingCard)
+        m_pendingCard->clear();
 }
 
 void TodayPage::showError(const QString &text)

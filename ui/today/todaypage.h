@@ -51,6 +51,7 @@ public:
 
     /// Places \p widget between the title and the cards, and takes ownership of it.
     void addTopWidget(QWidget *widget);
+    WelcomePage &welcomePage() { return *m_welcomePage; }
 
 Q_SIGNALS:
     void addEntryRequested(const daybook::CheckedEntry &entry);
@@ -59,10 +60,6 @@ Q_SIGNALS:
     void entryFormRequested(const daybook::RecordId &trackerId, const QString &values, const QString &label);
     void dayCheckRequested(const daybook::RecordId &trackerId, QDate day, bool isChecked); ///< for a habit
     void trackerRequested(const daybook::RecordId &trackerId); ///< The user wants to open the tracker's page.
-    void templateChosen(const QString &id);                    ///< See TrackerActions::createFromTemplate().
-    void importRequested();
-    void sampleDataRequested();
-    void signInRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;

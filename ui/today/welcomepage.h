@@ -22,7 +22,7 @@ public:
     void setViewState(const ViewState &viewState);
 
 Q_SIGNALS:
-    void templateChosen(const QString &id);
+    void templateChosen(const QString &id); ///< See TrackerActions::createFromTemplate().
     void importRequested();
     void sampleDataRequested();
     void signInRequested();
