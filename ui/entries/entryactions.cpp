@@ -60,7 +60,8 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connectAction(actions.retry, [this] { emitForShownRecord(&EntryActions::retryRequested); });
     connectAction(actions.sendAsNew, [this] { emitForShownRecord(&EntryActions::sendAsNewRequested); });
     connectAction(actions.discard, [this] { discard(); });
-    connectAction(actions.copyDetails, [this] { copyDetails(); });
+    connectAction(actions.copyDetails,
+                  [this] { QGuiApplication::clipboard()->setText(m_browser.detailsPanel().detailsText()); });
     connect(&browser.table(), &EntryTableView::openRequested, this, &EntryActions::edit);
     connect(&browser, &EntryBrowser::correctRequested, this, &EntryActions::edit);
     const SyncDetailsPanel *panel = &browser.detailsPanel();
@@ -319,11 +320,6 @@ void EntryActions::copyEntries()
     else if (const QList<Entry> entries = selectedEntries(); !entries.isEmpty())
         QGuiApplication::clipboard()->setText(
             SpreadsheetFormatter::clipboardText(entries, trackers(), locale));
-}
-
-void EntryActions::copyDetails()
-{
-    QGuiApplication::clipboard()->setText(m_browser.detailsPanel().detailsText());
 }
 
 } // namespace daybook

@@ -75,7 +75,6 @@ private:
     void remove();
     void discard();
     void copyEntries();
-    void copyDetails();
 
     EntryBrowser &m_browser;
     const EntryLookup *m_lookup;

@@ -105,20 +105,16 @@ void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)
     m_rows.append({mapping, from.key, effect});
     connect(box, &QComboBox::currentIndexChanged, this,
             [this, box, mapping, removedKey, restoreIndex, key = from.key](int index) {
-                if (!removedKey.isEmpty())
-                    setTargetFieldHidden(removedKey, index != restoreIndex);
+                if (!removedKey.isEmpty()) {
+                    for (TrackerMapping &other : m_mappings)
+                        other.target.field(removedKey)->isHidden = index != restoreIndex;
+                }
                 if (const QString to = box->currentData().toString(); to.isEmpty())
                     m_mappings[mapping].keys.remove(key);
                 else
                     m_mappings[mapping].keys.insert(key, to);
                 updateEffects();
             });
-}
-
-void MappingEditor::setTargetFieldHidden(const QString &key, bool isHidden)
-{
-    for (TrackerMapping &mapping : m_mappings)
-        mapping.target.field(key)->isHidden = isHidden;
 }
 
 /// Asks for the sign of spending if \p tracker does not record it yet.

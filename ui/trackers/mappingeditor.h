@@ -36,7 +36,6 @@ private:
     };
 
     void addFieldRow(qsizetype mapping, const TrackerField &from);
-    void setTargetFieldHidden(const QString &key, bool isHidden);
     void addSignRow(const Tracker &tracker);
     void updateEffects();
 

@@ -412,9 +412,12 @@ void TrackerActions::mergeInto(const RecordId &sourceId, const RecordId &targetI
         questions->setMapping(mappings ? std::optional(mappings->first()) : std::nullopt);
         growToFit(*dialog);
     });
-    if (!incompatible.isEmpty())
-        dialog->addNote(
+    if (!incompatible.isEmpty()) {
+        QLabel *note = createHintLabel(
             tr("Not offered because the kinds or units differ: %1").arg(joinFirstNames(incompatible)));
+        note->setObjectName(u"noteLabel"_s);
+        dialog->addWidget(note);
+    }
     const auto showMapping = [dialog, editor, source] {
         editor->setMappings({TrackerMapping::propose(source, dialog->choice().tracker)});
     };

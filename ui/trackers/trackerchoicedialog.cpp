@@ -54,13 +54,6 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
     resize(600, dialogHeight);
 }
 
-void TrackerChoiceDialog::addNote(const QString &text)
-{
-    QLabel *note = createHintLabel(text);
-    note->setObjectName(u"noteLabel"_s);
-    addWidget(note);
-}
-
 const TrackerChoiceDialog::Choice &TrackerChoiceDialog::choice() const
 {
     return m_choices[m_list->currentIndex().row()];

@@ -24,8 +24,6 @@ public:
     TrackerChoiceDialog(const QString &title, const QString &acceptText, const QString &prompt,
                         const QList<Choice> &choices, QWidget *parent);
 
-    /// Adds the explanation \p text below the list.
-    void addNote(const QString &text);
     /// Returns the selected choice. The list must not be empty.
     const Choice &choice() const;
 
