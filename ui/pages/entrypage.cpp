@@ -329,10 +329,7 @@ void EntryPage::updateLabelBox(const QStringList &labels)
             spellings.insert(foldCase(label), label);
     }
     const QStringList texts = QStringList(tr("All Labels")) + spellings.values();
-    bool isCurrent = m_labelBox->count() == texts.size();
-    for (int i = 0; isCurrent && i < texts.size(); ++i)
-        isCurrent = m_labelBox->itemText(i) == texts[i];
-    if (!isCurrent) {
+    if (m_labelBox->count() == 0 || usedLabels() != spellings.values()) {
         m_labelBox->clear();
         m_labelBox->addItems(texts);
         m_labelBox->setCurrentIndex(selected ? int(texts.lastIndexOf(*selected)) : 0);
