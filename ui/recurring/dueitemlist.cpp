@@ -129,7 +129,7 @@ DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)
     const auto run = [this, item](Command command) {
         return [this, item, command] { Q_EMIT commandChosen(command, {item}); };
     };
-    QList<Button> buttons{
+    QList<BannerButton> buttons{
         {"addDueButton", item.similar ? tr("Add Anyway") : tr("Add"), run(Command::AddEntries)},
         {"editDueButton", tr("Edit…"), run(Command::EditAndAdd)},
         {"skipDueButton", tr("Skip"), run(Command::SkipEntries)}};

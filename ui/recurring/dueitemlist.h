@@ -2,10 +2,9 @@
 
 #include "ui/actions/destination.h"
 #include "ui/presentation/accountstate.h"
+#include "ui/widgets/banner.h"
 
 #include <QWidget>
-
-#include <functional>
 
 namespace daybook {
 
@@ -41,17 +40,11 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    struct Button
-    {
-        const char *name;
-        QString text;
-        std::function<void()> handler;
-    };
     struct Row
     {
         std::optional<Tracker> tracker;
         QString text;
-        QList<Button> buttons;
+        QList<BannerButton> buttons;
     };
 
     bool shows(const RecordId &trackerId) const;
