@@ -6,11 +6,6 @@ namespace daybook {
 
 namespace {
 
-OperationDetails newestFirst(const OperationDetails &details)
-{
-    return {details.operation, {details.attempts.crbegin(), details.attempts.crend()}};
-}
-
 qint64 sortKey(const OperationDetails &details) { return details.operation.sequence; }
 qint64 sortKey(const Attempt &attempt) { return attempt.number; }
 
@@ -20,9 +15,9 @@ AttemptModel::AttemptModel(QObject *parent) : QAbstractItemModel(parent) {}
 
 void AttemptModel::setOperations(const QList<OperationDetails> &operations)
 {
-    QList<OperationDetails> target;
-    target.reserve(operations.size());
-    std::transform(operations.crbegin(), operations.crend(), std::back_inserter(target), newestFirst);
+    QList<OperationDetails> target(operations.crbegin(), operations.crend());
+    for (OperationDetails &details : target)
+        std::ranges::reverse(details.attempts);
     const bool isSameEntry = !target.isEmpty() && !m_operations.isEmpty() &&
                              target.first().operation.recordId == m_operations.first().operation.recordId;
     if (!isSameEntry) {
