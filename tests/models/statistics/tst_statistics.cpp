@@ -1,6 +1,7 @@
 #include "models/figures/numbertext.h"
 #include "models/figures/omissiontext.h"
 #include "models/figures/periodtext.h"
+#include "models/subjects/money/cashflow.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
@@ -411,7 +412,8 @@ private Q_SLOTS:
         money.tracker.fields[0].maximum = quantity("5", "GBP");
         money.tracker.fields[1].unit = u"EUR"_s;
         money.add(u"03-01 10;900"_s);
-        const TrackerStatistics march = money.month(3);
+        TrackerStatistics march = money.month(3);
+        addIncomeOmissions(march);
         QVERIFY(figures(march).startsWith(u"total=$10.00, dailyAverage="));
         QCOMPARE(march.omissions, (QList<Omission>{{Omission::Kind::Target, u"amount"_s, u"GBP"_s},
                                                    {Omission::Kind::Income, u"income"_s, u"EUR"_s}}));

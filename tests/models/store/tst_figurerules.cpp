@@ -78,6 +78,16 @@ class TestFigureRules : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void namesIncomeThatBalanceLeavesOut()
+    {
+        Tracker money = predefined(u"money"_s, QLocale(QLocale::English, QLocale::UnitedStates));
+        money.fields[1].unit = u"EUR"_s;
+        Fixture fixture(money);
+        fixture.addEntries(u"10;900"_s);
+        QCOMPARE(fixture.statistics().omissions,
+                 (QList<Omission>{{Omission::Kind::Income, u"income"_s, u"EUR"_s}}));
+    }
+
     void leavesOutOnlyImpossibleValues_data()
     {
         QTest::addColumn<QString>("definition");
