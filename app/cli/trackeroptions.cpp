@@ -19,6 +19,16 @@ QStringList templateIds()
     return ids;
 }
 
+/// Lists the templates in lines that fit next to the option. The last one, `custom`, equals no template.
+std::string templateHelp()
+{
+    QStringList ids = templateIds();
+    ids.removeLast();
+    const QString last = ids.takeLast();
+    QString text = u"%1 or %2"_s.arg(ids.join(u", "), last);
+    return text.replace(QRegularExpression(u"(.{1,51})( |$)"_s), u"\\1\n"_s).trimmed().toStdString();
+}
+
 Result<Tracker> parseTemplate(const QString &text)
 {
     if (const auto tracker = templateTracker(text))
@@ -160,12 +170,7 @@ Result<TrackerOptions::Field> parseField(const QString &text)
 void addNewTrackerOptions(Command command, TrackerOptions &options)
 {
     command.addOption("NAME", "", "The name (default: that of the template)", options.name, parseNonEmpty);
-    command
-        .addOption("--template", "ID",
-                   "weight, blood-pressure, glucose, sleep, medication,\n"
-                   "habit, count, avoid, mood, journal, money,\n"
-                   "electricity, gas, water or car",
-                   options.templateDefinition, parseTemplate)
+    command.addOption("--template", "ID", templateHelp(), options.templateDefinition, parseTemplate)
         .offers(templateIds());
     addDefinitionOptions(command, options);
 }
