@@ -12,7 +12,7 @@ struct FigureText
     Q_DECLARE_TR_FUNCTIONS(FigureText)
 };
 
-/// Returns the dash that stands for a value that is not known.
+/// Returns the dash that is shown for an unknown value.
 inline QString unknownFigure() { return QStringLiteral("\u2013"); }
 
 /// Returns \p count as an argument for `%n`.

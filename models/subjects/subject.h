@@ -76,7 +76,7 @@ QList<const Subject *> allSubjects();
 const Subject &subjectOf(const Tracker &tracker);
 inline const SubjectTraits &traitsOf(const Tracker &tracker) { return subjectOf(tracker).traits; }
 inline EntryStyle entryStyleOf(const Tracker &tracker) { return subjectOf(tracker).entryStyle(tracker); }
-/// Returns the traits of Tracker::declaredSubject, whatever the fields are now.
+/// Returns the traits of Tracker::declaredSubject, regardless of the current fields.
 const SubjectTraits &declaredTraitsOf(const Tracker &tracker);
 /// Returns the key of the view with which a page opens. That is the first visible field, unless the tracker
 /// leads with a formula that is a ratio.

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Tells the checks which values of a field are unusual or impossible. A rule applies in every tracker,
+/// Specifies which values of a field are unusual or impossible. A rule applies in every tracker,
 /// because a custom tracker can also have a field for a weight.
 struct ValueRule
 {

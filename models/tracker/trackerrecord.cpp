@@ -257,6 +257,7 @@ const Collection &trackerCollection()
 Tracker decodeTracker(const Record &record)
 {
     const Fields &stored = record.fields;
+    const auto subject = stored.get<QString>(u"subject"_s);
     Tracker tracker{
         .id = record.id,
         .name = stored.get<QString>(u"name"_s),
@@ -273,7 +274,7 @@ Tracker decodeTracker(const Record &record)
         .group = stored.get<QString>(u"groupName"_s),
         .position = stored.get<QString>(u"position"_s),
         .person = stored.get<QString>(u"person"_s),
-        .declaredSubject = stored.get<QString>(u"subject"_s),
+        .declaredSubject = subject == u"other" ? QString() : subject,
         .isSetupPending = stored.get<bool>(u"setupPending"_s),
         .startDay = QDate::fromString(stored.get<QString>(u"startDay"_s), Qt::ISODate),
         .stored = {.record = record}};

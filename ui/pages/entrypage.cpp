@@ -302,7 +302,9 @@ void EntryPage::updateFieldBox()
     QList<TrackerField> fields;
     if (hasSeveralViews) {
         fields = m_tracker->visibleFields();
-        const QMap<QString, QString> qualifiers = entryStyleOf(*m_tracker).qualifiers;
+        QMap<QString, QString> qualifiers; // They remain after an edit has changed the subject.
+        for (const Subject *subject : allSubjects())
+            qualifiers.insert(subject->entryStyle(*m_tracker).qualifiers);
         fields.removeIf([&qualifiers](const TrackerField &field) { return qualifiers.contains(field.key); });
         for (const CalculatedField &field : m_tracker->shownCalculatedFields())
             fields += field.toField();

@@ -1,3 +1,4 @@
+#include "models/subjects/money/cashflow.h"
 #include "models/subjects/mood/mood.h"
 #include "models/subjects/subject.h"
 
@@ -27,6 +28,16 @@ public:
     }
 
     EntryStyle entryStyle(const Tracker &) const override { return {.hasTrend = false, .hasTarget = false}; }
+
+    /// A journal whose fields have become a meter or money keeps its cost or its balance.
+    QList<Figure> figures(const FigureBuilder &builder) const override
+    {
+        TrackerView plain = builder.statistics().tracker;
+        plain.declaredSubject.clear();
+        if (plain.kind == TrackerKind::Meter || cashFlowOf(plain, builder.statistics().overall))
+            return subjectOf(plain).figures(builder);
+        return builder.figuresOfKind();
+    }
 
     SummaryText describe(const Tracker &tracker, const TrackerSummary &summary,
                          const QLocale &locale) const override

@@ -1,5 +1,5 @@
 #include "models/subjects/subject.h"
-#include "models/tracker/trackerrecord.h"
+#include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 
@@ -66,6 +66,27 @@ private Q_SLOTS:
         Tracker tracker = templateTracker(templateId, QLocale(QLocale::English, QLocale::Ireland)).value();
         tracker.declaredSubject = declared;
         QCOMPARE(traitsOf(tracker).name, expected);
+    }
+
+    void storedSubjectOtherDeclaresNone()
+    {
+        Tracker tracker = simple("steps");
+        tracker.declaredSubject = u"other"_s;
+        QCOMPARE(listOf({tracker}).forId(tracker.id).declaredSubject, QString());
+    }
+
+    void journalWithMoneyHasBalance()
+    {
+        const QLocale irish(QLocale::English, QLocale::Ireland);
+        Tracker journal = templateTracker(u"money"_s, irish).value();
+        journal.declaredSubject = u"journal"_s;
+        const TrackerView view(journal);
+        ReadingList source(view, {{{}, entryOf(journal, QDate(2026, 3, 1), {"5", "20"})}});
+        const auto statistics =
+            computeStatistics(source, view, {}, Calendar(), Instant(std::chrono::years(57)));
+        QList<Figure> figures = summaryFigures(*statistics, irish);
+        QVERIFY(findFigure(figures, u"balance"));
+        QCOMPARE(findFigure(figures, u"balance")->value, u"+€15.00"_s);
     }
 
     void subjectOfLaterReleaseIsKeptAndActsAsPlainTracker()

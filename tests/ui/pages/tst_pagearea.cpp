@@ -49,6 +49,21 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 15));
     }
 
+    void carWithoutFuelOffersNoChartForCheckMarks()
+    {
+        Tracker car = testtrackers::predefined(QStringLiteral("car"), QLocale::c());
+        car.id = m_id;
+        car.field(QStringLiteral("fuel"))->isHidden = true;
+        car.calculatedFields.clear();
+        window().state().setTrackers(testtrackers::listOf({car}));
+        window().pages().activatePage(Destination::forTracker(m_id));
+        const auto *box = window().findChild<QComboBox *>(QStringLiteral("fieldComboBox"));
+        QStringList keys;
+        for (int i = 0; i < box->count(); ++i)
+            keys += box->itemData(i).toString();
+        QCOMPARE(keys.join(u' '), QStringLiteral("odometer cost"));
+    }
+
     void lastCardOfTodayScrollsAboveMessage()
     {
         constexpr int cardCount = 12;
