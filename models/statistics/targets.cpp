@@ -83,7 +83,7 @@ void addEarlierBestStreak(Streak &streak, const TrackerStatistics &statistics, c
         return count * QList{1, 7, 30}.at(static_cast<int>(unit));
     };
     const PeriodUnit current = statistics.tracker.targetPeriod;
-    Tracker earlier = statistics.tracker;
+    TrackerView earlier = statistics.tracker;
     const QList<Target> targets =
         earlier.visibleFields().at(targetFieldIndex(earlier).value_or(0)).targetHistory;
     for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month}) {
