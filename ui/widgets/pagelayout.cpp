@@ -14,6 +14,8 @@
 
 namespace daybook {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr QMarginsF pageMargins(60, 56, 60, 72);
