@@ -38,23 +38,17 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
-  controllers/conflictcontroller.cpp controllers/conflictcontroller.h
   controllers/controllercontext.h
-  controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/downloadwaiter.cpp controllers/downloadwaiter.h
-  controllers/draftcontroller.cpp controllers/draftcontroller.h
   controllers/editrunner.cpp controllers/editrunner.h
-  controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/fieldcomparisoncontroller.cpp controllers/fieldcomparisoncontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
   controllers/preferences.cpp controllers/preferences.h
-  controllers/recentlydeletedcontroller.cpp controllers/recentlydeletedcontroller.h
   controllers/recurrencecontroller.cpp controllers/recurrencecontroller.h
   controllers/reminderscheduler.cpp controllers/reminderscheduler.h
   controllers/reportcontroller.cpp controllers/reportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h
   controllers/trackercontroller.cpp controllers/trackercontroller.h
-  controllers/undocontroller.cpp controllers/undocontroller.h
   controllers/account/accountcontroller.cpp controllers/account/accountcontroller.h
   controllers/account/accounterrortext.cpp controllers/account/accounterrortext.h
   controllers/account/credentialcontroller.cpp controllers/account/credentialcontroller.h
@@ -65,6 +59,12 @@ add_library(daybook_application STATIC
   controllers/diagnostics/diagnosticrows.cpp controllers/diagnostics/diagnosticrows.h
   controllers/diagnostics/diagnostics.cpp controllers/diagnostics/diagnostics.h
   controllers/diagnostics/inspectorcontroller.cpp controllers/diagnostics/inspectorcontroller.h
+  controllers/entries/conflictcontroller.cpp controllers/entries/conflictcontroller.h
+  controllers/entries/daycontroller.cpp controllers/entries/daycontroller.h
+  controllers/entries/draftcontroller.cpp controllers/entries/draftcontroller.h
+  controllers/entries/entrycontroller.cpp controllers/entries/entrycontroller.h
+  controllers/entries/recentlydeletedcontroller.cpp controllers/entries/recentlydeletedcontroller.h
+  controllers/entries/undocontroller.cpp controllers/entries/undocontroller.h
   desktop/application.cpp desktop/application.h
   desktop/recoveryflow.cpp desktop/recoveryflow.h
   desktop/samplewindow.cpp desktop/samplewindow.h

@@ -45,22 +45,22 @@ add_library(daybook_tracker STATIC ${subject_sources}
   setup/setupeditor.cpp setup/setupeditor.h
   setup/setupquestion.h
   statistics/breakdown.cpp statistics/breakdown.h
-  statistics/calculatedreadings.cpp statistics/calculatedreadings.h
   statistics/dailyseries.cpp statistics/dailyseries.h
-  statistics/dailytotals.cpp statistics/dailytotals.h
-  statistics/downsampler.cpp statistics/downsampler.h
   statistics/fieldcomparison.cpp statistics/fieldcomparison.h
-  statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/history.cpp statistics/history.h
   statistics/labelspending.cpp statistics/labelspending.h
   statistics/meterseries.cpp statistics/meterseries.h
-  statistics/reading.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
   statistics/summary.cpp statistics/summary.h
   statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
   statistics/targets.cpp statistics/targets.h
+  statistics/readings/calculatedreadings.cpp statistics/readings/calculatedreadings.h
+  statistics/readings/dailytotals.cpp statistics/readings/dailytotals.h
+  statistics/readings/downsampler.cpp statistics/readings/downsampler.h
+  statistics/readings/fieldscale.cpp statistics/readings/fieldscale.h
+  statistics/readings/reading.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/entrycontent.cpp tracker/entrycontent.h
   tracker/storedtracker.h

@@ -1,6 +1,6 @@
 #include "models/checks/plausibility.h"
 
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
 #include "models/subjects/subject.h"

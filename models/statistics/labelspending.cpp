@@ -1,6 +1,6 @@
 #include "models/statistics/labelspending.h"
 
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "sync/internal/textsearch.h"
 
 #include <algorithm>

@@ -3,11 +3,11 @@
 #include "models/entry/entryscan.h"
 #include "models/statistics/breakdown.h"
 #include "models/statistics/dailyseries.h"
-#include "models/statistics/dailytotals.h"
-#include "models/statistics/downsampler.h"
 #include "models/statistics/history.h"
 #include "models/statistics/labelspending.h"
 #include "models/statistics/meterseries.h"
+#include "models/statistics/readings/dailytotals.h"
+#include "models/statistics/readings/downsampler.h"
 #include "models/statistics/targets.h"
 
 using namespace Qt::StringLiterals;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/reading.h"
+#include "models/statistics/readings/reading.h"
 #include "models/statistics/suspects.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/unusualvalue.h"

@@ -1,8 +1,8 @@
 #include "models/statistics/summary.h"
 
-#include "models/statistics/dailytotals.h"
 #include "models/statistics/history.h"
 #include "models/statistics/meterseries.h"
+#include "models/statistics/readings/dailytotals.h"
 #include "models/statistics/targets.h"
 
 namespace daybook {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "models/statistics/statistics.h"
 
 #include <algorithm>

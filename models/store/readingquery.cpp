@@ -1,7 +1,7 @@
 #include "models/store/readingquery.h"
 
 #include "models/recurring/dueitems.h"
-#include "models/statistics/calculatedreadings.h"
+#include "models/statistics/readings/calculatedreadings.h"
 #include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"

@@ -1,4 +1,4 @@
-#include "app/controllers/entrycontroller.h"
+#include "app/controllers/entries/entrycontroller.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

@@ -4,7 +4,7 @@
 #include "models/figures/figurebuilder.h"
 #include "models/figures/numbertext.h"
 #include "models/figures/targettext.h"
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
 #include "ui/chart/chartdata.h"

@@ -1,6 +1,6 @@
 #include "app/controllers/diagnostics/inspectorcontroller.h"
 
-#include "app/controllers/entrycontroller.h"
+#include "app/controllers/entries/entrycontroller.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/presentation/entrytext.h"

@@ -1,7 +1,7 @@
 #include "app/server/trackers/recententries.h"
 
 #include "models/checks/plausibility.h"
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "models/statistics/suspects.h"
 
 #include <algorithm>

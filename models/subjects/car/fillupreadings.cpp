@@ -1,6 +1,6 @@
 #include "models/subjects/car/fillupreadings.h"
 
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 #include "models/statistics/suspects.h"
 
 namespace daybook {

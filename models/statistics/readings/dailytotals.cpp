@@ -1,6 +1,6 @@
-#include "models/statistics/dailytotals.h"
+#include "models/statistics/readings/dailytotals.h"
 
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "models/statistics/fieldscale.h"
+#include "models/statistics/readings/fieldscale.h"
 
 #include <algorithm>
 #include <cmath>

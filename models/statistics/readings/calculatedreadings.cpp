@@ -1,4 +1,4 @@
-#include "models/statistics/calculatedreadings.h"
+#include "models/statistics/readings/calculatedreadings.h"
 
 #include <cmath>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/reading.h"
+#include "models/statistics/readings/reading.h"
 
 #include <vector>
 

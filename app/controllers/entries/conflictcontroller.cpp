@@ -1,4 +1,4 @@
-#include "app/controllers/conflictcontroller.h"
+#include "app/controllers/entries/conflictcontroller.h"
 
 #include "ui/conflict/conflictdialog.h"
 #include "ui/entries/entryactions.h"

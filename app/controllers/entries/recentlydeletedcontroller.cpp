@@ -1,4 +1,4 @@
-#include "app/controllers/recentlydeletedcontroller.h"
+#include "app/controllers/entries/recentlydeletedcontroller.h"
 
 #include "ui/entries/recentlydeleteddialog.h"
 #include "ui/pages/entrypage.h"

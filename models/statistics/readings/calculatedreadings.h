@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/statistics/fieldscale.h"
-#include "models/statistics/reading.h"
+#include "models/statistics/readings/fieldscale.h"
+#include "models/statistics/readings/reading.h"
 
 namespace daybook {
 

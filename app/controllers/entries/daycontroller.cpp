@@ -1,4 +1,4 @@
-#include "app/controllers/daycontroller.h"
+#include "app/controllers/entries/daycontroller.h"
 
 #include "models/calendar/datetimeformat.h"
 #include "sync/internal/textsearch.h"

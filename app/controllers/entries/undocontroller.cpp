@@ -1,4 +1,4 @@
-#include "app/controllers/undocontroller.h"
+#include "app/controllers/entries/undocontroller.h"
 
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"

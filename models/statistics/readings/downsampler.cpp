@@ -1,4 +1,4 @@
-#include "models/statistics/downsampler.h"
+#include "models/statistics/readings/downsampler.h"
 
 #include "models/entry/entryscan.h"
 

@@ -1,4 +1,4 @@
-#include "app/controllers/draftcontroller.h"
+#include "app/controllers/entries/draftcontroller.h"
 
 #include "ui/editor/entryform.h"
 #include "ui/pages/entrypage.h"

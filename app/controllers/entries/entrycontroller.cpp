@@ -1,4 +1,4 @@
-#include "app/controllers/entrycontroller.h"
+#include "app/controllers/entries/entrycontroller.h"
 
 #include "models/store/bulkeditor.h"
 #include "models/store/entryqueries.h"
