@@ -171,8 +171,8 @@ add_library(daybook_entrystore STATIC
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.
-file(GLOB subject_import_sources CONFIGURE_DEPENDS subjects/*/import/*.cpp subjects/*/import/*.h)
-add_library(daybook_importexport STATIC ${subject_import_sources}
+file(GLOB subject_store_sources CONFIGURE_DEPENDS subjects/*/*/*.cpp subjects/*/*/*.h)
+add_library(daybook_importexport STATIC ${subject_store_sources}
   export/exporter.cpp export/exporter.h
   import/csvexportparser.cpp import/csvexportparser.h
   import/exportreader.cpp import/exportreader.h

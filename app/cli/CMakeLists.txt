@@ -14,6 +14,7 @@ add_library(daybook-cli_objects OBJECT
   convertcommand.cpp
   dateargument.cpp dateargument.h
   diagnosticcommands.cpp
+  dosecommands.cpp
   entrycommands.cpp
   entrytext.cpp entrytext.h
   filecommands.cpp

@@ -124,6 +124,7 @@ void addTrackerDeleteCommands(Command parent);
 void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
 void addTrackerUnitCommand(Command tracker);     ///< in unitcommand.cpp
 void addRecurringCommands(Command parent);
+void addDoseCommands(Command parent);
 void addAccountSettingsCommands(Command parent);
 void addSampleDataCommand(Command parent);
 void addSyncCommands(Command parent);

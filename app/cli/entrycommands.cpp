@@ -196,6 +196,9 @@ void warnAboutQuestion(Console &console, const CheckedEntry &entry, const Record
         u"To correct it, run 'daybook-cli edit %1 VALUE'. To keep it, run 'daybook-cli edit %1 --confirm'."_s;
     if (question->reason == UnusualValue::Reason::SamePayment)
         advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
+    else if (question->reason == UnusualValue::Reason::SamePortion)
+        advice =
+            u"If you did not, run 'daybook-cli delete %1'. If you did, run 'daybook-cli edit %1 --confirm'."_s;
     else if (question->isAboutDate())
         advice = u"To correct it, run 'daybook-cli edit %1 --at DATE'."_s;
     else if (mayBeReplacedMeter(*question))
@@ -284,7 +287,7 @@ Result<void> checkQuoting(const TrackerList &trackers, const QString &name, cons
 
 /// Asks whether a note gets the default value of \p tracker. A script gets that value, unless it is a dose
 /// or would end a streak.
-bool wantsDefaultValue(Console &console, const Tracker &tracker)
+bool wantsDefaultValue(Console &console, const Tracker &tracker, const Quantity &value)
 {
     const EntryStyle style = entryStyleOf(tracker);
     if (!console.canAsk()) {
@@ -295,8 +298,8 @@ bool wantsDefaultValue(Console &console, const Tracker &tracker)
             "To count it, give the entry a value with 'daybook-cli edit'."_s.arg(tracker.title()));
         return false;
     }
-    const QString value = formatQuantity(tracker.fields.first(), *tracker.defaultValue, QLocale::c());
-    return console.confirm(style.terminalNoteQuestion.arg(value));
+    return console.confirm(
+        style.terminalNoteQuestion.arg(formatQuantity(tracker.fields.first(), value, QLocale::c())));
 }
 
 Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arguments)
@@ -317,16 +320,22 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
     EntryFields entry{tracker.id, present.now};
     const bool mayBeNoteAlone =
         !hasValues && tracker.defaultValue && !arguments.note.value_or(QString()).isEmpty();
-    if (mayBeNoteAlone ? wantsDefaultValue(context.console, tracker) : texts.first().isEmpty())
-        entry.setValue(tracker.fields.first().key, tracker.defaultValue);
+    if (arguments.recordedAt) {
+        TRY_ASSIGN(entry.recordedAt, arguments.recordedAt->resolve(present));
+    }
+    const auto usual = defaultValueOn(tracker, present.calendar.dayOf(entry.recordedAt));
+    if (mayBeNoteAlone ? wantsDefaultValue(context.console, tracker, *usual) : texts.first().isEmpty())
+        entry.setValue(tracker.fields.first().key, usual);
     TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments, present));
     entry = trackers.followMerges(entry);
     TRY_ASSIGN(const CheckedEntry checked,
                checkDraft(context.console, *store, trackers.forId(entry.trackerId), entry, arguments));
     TRY_ASSIGN(const auto id, store->addEntry(checked));
+    std::ignore = store->storeImpliedSettings(trackers); // The next command tries again.
     warnAboutQuestion(context.console, checked, id);
     warnIfSignedOut(context, store->account());
-    return reportChange(context, *store, id, u"Recorded %1 (id %2)."_s);
+    const QString effect = store->confirmation(trackers.forId(entry.trackerId), id, QLocale::c());
+    return reportChange(context, *store, id, (u"Recorded %1 (id %2). "_s + effect).trimmed());
 }
 
 void addAddCommand(Command parent)

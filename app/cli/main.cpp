@@ -25,6 +25,7 @@ void addAllCommands(Command program)
     program.beginSection("Tracker commands");
     addTrackerCommands(program);
     addRecurringCommands(program);
+    addDoseCommands(program);
     addStatsCommand(program);
     addAccountSettingsCommands(program);
     addSampleDataCommand(program);

@@ -271,11 +271,12 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
         sections.append(budgets);
     static const QStringList idsInTables =
         u"average morning evening trend range related total streak dailyAverage previous "
-        "fallingReading doses calculated inTarget change"_s.split(u' ');
+        "fallingReading calculated inTarget change"_s.split(u' ');
     QString figures;
     for (const Figure &figure : summaryFigures(statistics, QLocale::c())) {
+        const QString detail = figure.detail.isEmpty() ? QString() : u" (%1)"_s.arg(figure.detail);
         if (!idsInTables.contains(figure.id))
-            figures += toSingleLine(u"%1  %2 (%3)"_s.arg(figure.title, figure.value, figure.detail)) + u'\n';
+            figures += toSingleLine(u"%1  %2%3"_s.arg(figure.title, figure.value, detail)) + u'\n';
     }
     if (!figures.isEmpty())
         sections.append(figures);

@@ -147,6 +147,8 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     TRY_ASSIGN(const auto store, context.openStore(account.id));
     // A failure must not prevent the sync, and the next run tries again.
     std::ignore = store->shareSystemSettings();
+    if (const auto trackers = store->trackers())
+        std::ignore = store->storeImpliedSettings(*trackers);
     const Result<SyncRun> result = runUntilIdle(context, arguments);
     context.notifyDataChanged();
     TRY_ASSIGN(SyncRun run, result);

@@ -1,6 +1,7 @@
 #include "app/controllers/reminderscheduler.h"
 
 #include "app/controllers/preferences.h"
+#include "models/subjects/subject.h"
 
 namespace daybook {
 
@@ -17,7 +18,7 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
 {
     m_dayStartHour = dayStartHour;
     m_trackers = trackers.listed();
-    m_trackers.removeIf([](const Tracker &tracker) { return !tracker.reminder; });
+    m_trackers.removeIf([](const Tracker &tracker) { return !hasReminders(tracker); });
 }
 
 void ReminderScheduler::check()

@@ -221,6 +221,8 @@ void TrackerController::showOverview(const TrackerOverview &overview)
     if (store.lacksSystemSettings(overview.trackers, overview.settings) &&
         !std::exchange(m_hasSharedSettings, true))
         std::ignore = store.shareSystemSettings(); // Without the record, the system's settings still apply.
+    if (!m_context.edits.isBusy())
+        std::ignore = store.storeImpliedSettings(overview.trackers); // The next overview tries again.
 }
 
 void TrackerController::offerToRestore(const DueReminder &reminder, const QString &text)

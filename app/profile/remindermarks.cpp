@@ -1,6 +1,6 @@
 #include "app/profile/remindermarks.h"
 
-#include "models/recurring/dueitems.h"
+#include "models/subjects/subject.h"
 
 namespace daybook {
 

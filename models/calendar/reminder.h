@@ -63,6 +63,7 @@ struct DueReminder
     RecordId trackerId;
     ReminderTime time;
     std::optional<EntryTime> lastEntry = {};
+    std::optional<EntryTime> extraEntry = {}; ///< settles no time, but may have been meant for this one
 
     bool operator==(const DueReminder &) const = default;
 };

@@ -2,6 +2,7 @@
 
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 
 using namespace Qt::StringLiterals;
@@ -86,7 +87,9 @@ Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker, const
         return checked;
     if (original) // The user has confirmed other values.
         checked.m_fields.isConfirmed = false;
-    checked.m_question = findUnusualValue(tracker, draft, adjacent);
+    checked.m_question = subjectOf(tracker).findQuestion(tracker, draft, adjacent, !original);
+    if (!checked.m_question)
+        checked.m_question = findUnusualValue(tracker, draft, adjacent);
     if (!checked.m_question)
         checked.m_question = findRepeatedTypingError(tracker, checked.m_fields, adjacent.earlier);
     if (!checked.m_question && !original)

@@ -2,9 +2,7 @@
 
 #include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"
-#include "models/subjects/habit/habitdays.h"
 #include "models/subjects/money/paymentmatcher.h"
-#include "models/subjects/subject.h"
 #include "models/tracker/editing/trackermerge.h"
 
 #include <DaybookSync/RecordReader>
@@ -73,55 +71,7 @@ Result<QList<Entry>> entriesAround(const RecordReader &reader, const Tracker &tr
     return entries;
 }
 
-/// Returns true if the progress toward the goal of an amount makes \p due unnecessary. \p times contains it.
-bool isOnTrack(const Tracker &tracker, const TrackerSummary &summary, const ReminderTime &due,
-               const QList<ReminderTime> &times, int dayStartHour)
-{
-    const bool isDaily = tracker.targetPeriod == PeriodUnit::Day;
-    if (due.day < summary.period.range.from) {
-        // A day of a habit can still be checked, as after midnight, until the user has moved on to today.
-        const bool isOpen = isDaily && !habitDaysOf(summary).value(due.day, {.isChecked = true}).isChecked;
-        return !isOpen || summary.total > Rational();
-    }
-    const double progress = summary.progress.value_or(0);
-    if (progress >= 1)
-        return true;
-    const auto isAnswer = [&](const EntryTime &entry) {
-        return isDaily ? entry.time() && clockOf(entry) >= due.at : entry.day(dayStartHour) >= due.day;
-    };
-    if (std::ranges::any_of(summary.recentEntries, isAnswer))
-        return true;
-    // The times of a day divide a daily goal, so four of eight glasses settle the first of two times.
-    const auto passedCount = std::ranges::count_if(
-        times, [&due](const ReminderTime &time) { return time.day == due.day && time.at <= due.at; });
-    return isDaily && progress * double(tracker.reminder->times.size()) + 1e-9 >= double(passedCount);
-}
-
 } // namespace
-
-std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
-                                       const OffsetDateTime &now, int dayStartHour)
-{
-    if (!tracker.reminder || tracker.isArchived() || tracker.isMerged())
-        return {};
-    const QDate today = EntryTime(now).day(dayStartHour);
-    const Instant clock = clockOf(now);
-    const QList<ReminderTime> times = tracker.reminder
-                                          ->settle({today.addDays(-Reminder::maxGapDays), today},
-                                                   summary.recentEntries, dayStartHour, tracker.skippedDays)
-                                          .times;
-    const auto due = std::ranges::find_if(
-        times, [clock](const ReminderTime &time) { return time.at <= clock && clock < time.closes; });
-    if (due == times.end() || tracker.isExcused(due->day))
-        return {};
-
-    const TrackerView view(tracker);
-    const bool hasGoal = view.kind == TrackerKind::Amount && !traitsOf(tracker).hasPortions &&
-                         view.visibleFields().at(targetFieldIndex(view).value_or(0)).hasPositiveMinimum();
-    if (hasGoal ? isOnTrack(tracker, summary, *due, times, dayStartHour) : due->settledBy.has_value())
-        return {};
-    return DueReminder{tracker.id, *due, summary.lastEntry};
-}
 
 Query entriesOfRule(const RecordId &ruleId)
 {

@@ -15,11 +15,6 @@ struct TrackerMapping;
 /// Pass today for the list of the user, and a later day for a budget or an import.
 Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &tracker, QDate lastDay);
 
-/// Returns the time of the reminder of \p tracker that is due when the device's clock shows \p now. See
-/// "Reminders" in trackers.md. The function is pure.
-std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
-                                       const OffsetDateTime &now, int dayStartHour);
-
 Query entriesOfRule(const RecordId &ruleId); ///< selects the entries that name the rule
 /// Returns the Occurrence::period of each of the entriesOfRule().
 Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId &ruleId);

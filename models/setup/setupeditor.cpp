@@ -15,8 +15,6 @@ namespace {
 
 using Problem = SetupEditor::Problem;
 
-constexpr QLatin1StringView perWeekSuffix("/week");
-
 Problem setName(SetupEditor &setup)
 {
     if (fitTrackerName(setup.text) != setup.text)
@@ -46,37 +44,15 @@ std::optional<QTime> parseTime(const QString &text, const QLocale &locale)
 
 Problem setReminder(SetupEditor &setup)
 {
-    static const QRegularExpression separator(u"[,;]"_s);
     QList<QTime> times;
-    for (const QString &part : setup.text.split(separator, Qt::SkipEmptyParts)) {
-        // A space can separate two times, or precede "PM".
-        const QStringList words =
-            parseTime(part, setup.locale) ? QStringList(part) : part.split(u' ', Qt::SkipEmptyParts);
-        for (const QString &word : words) {
-            const std::optional<QTime> time = parseTime(word, setup.locale);
-            if (!time)
-                return setup.impossible(SetupEditor::tr("“%1” is not a time. Enter times such as %2.")
-                                            .arg(part.trimmed().left(40), setup.current.example));
-            if (!times.contains(*time))
-                times += *time;
-        }
-    }
-    if (times.size() > maximumReminderTimes)
-        return setup.impossible(SetupEditor::tr("Enter at most %1 times.").arg(maximumReminderTimes));
-    std::ranges::sort(times);
+    if (const Problem problem = setup.readTimes(times))
+        return problem;
     const Schedule days = setup.edited.reminder.value_or(Reminder()).days;
     setup.edited.reminder = times.isEmpty() ? std::nullopt : std::optional(Reminder{times, days});
     return {};
 }
 
 } // namespace
-
-int timesPerWeekIn(const QString &text)
-{
-    return text.endsWith(perWeekSuffix) ? text.chopped(perWeekSuffix.size()).toInt() : 0;
-}
-
-QString timesPerWeekAnswer(int times) { return QString::number(times) + perWeekSuffix; }
 
 SetupQuestion SetupEditor::nameQuestion(const QString &title) const
 {
@@ -92,14 +68,8 @@ SetupQuestion SetupEditor::unitQuestion(QStringList units) const
 
 SetupQuestion SetupEditor::reminderQuestion(const QList<QTime> &example, const QString &title) const
 {
-    const auto join = [this](const QList<QTime> &times) {
-        QStringList parts;
-        for (const QTime time : times)
-            parts += locale.toString(time, timeFormat(locale));
-        return parts.join(u", "_s);
-    };
-    return {u"reminder"_s, setReminder, title, join(original.reminder.value_or(Reminder()).times),
-            join(example)};
+    return {u"reminder"_s, setReminder, title, timesText(original.reminder.value_or(Reminder()).times),
+            timesText(example)};
 }
 
 QString SetupEditor::typedUnit() const { return answers.texts.value(u"unit"_s, first.unit); }
@@ -186,6 +156,37 @@ Problem SetupEditor::readPositive(std::optional<Quantity> &value)
     if (field().isDuration())
         return impossible(tr("“%1” is not a duration. Enter hours and minutes, such as 7:30.").arg(quoted()));
     return notPositive(72.5);
+}
+
+Problem SetupEditor::readTimes(QList<QTime> &times) const
+{
+    static const QRegularExpression separator(u"[,;]"_s);
+    times.clear();
+    for (const QString &part : text.split(separator, Qt::SkipEmptyParts)) {
+        // A space can separate two times, or precede "PM".
+        const QStringList words =
+            parseTime(part, locale) ? QStringList(part) : part.split(u' ', Qt::SkipEmptyParts);
+        for (const QString &word : words) {
+            const std::optional<QTime> time = parseTime(word, locale);
+            if (!time)
+                return impossible(tr("“%1” is not a time. Enter times such as %2.")
+                                      .arg(part.trimmed().left(40), current.example));
+            if (!times.contains(*time))
+                times += *time;
+        }
+    }
+    if (times.size() > maximumReminderTimes)
+        return impossible(tr("Enter at most %1 times.").arg(maximumReminderTimes));
+    std::ranges::sort(times);
+    return {};
+}
+
+QString SetupEditor::timesText(const QList<QTime> &times) const
+{
+    QStringList parts;
+    for (const QTime time : times)
+        parts += locale.toString(time, timeFormat(locale));
+    return parts.join(u", "_s);
 }
 
 bool SetupEditor::readLimits(TrackerField &limited, const QString &limits) const

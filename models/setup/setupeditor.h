@@ -18,7 +18,8 @@ public:
     const Tracker original;
     const SetupAnswers answers;
     const QLocale locale;
-    const QDate today = {}; ///< null while the questions are only described
+    const QDate today;
+    const Instant now = {}; ///< not set while the questions are only described
     const TrackerField first = original.visibleFields().constFirst();
     Tracker edited = original;
     SetupQuestion current = {}; ///< see select()
@@ -48,6 +49,9 @@ public:
     QDate startAfter(QDate previousStart) const;
     /// Parses the answer as a positive value of the first field. \p value is empty for an empty answer.
     Problem readPositive(std::optional<Quantity> &value);
+    /// Parses the answer as times of day, and sorts them.
+    Problem readTimes(QList<QTime> &times) const;
+    QString timesText(const QList<QTime> &times) const; ///< reverses readTimes()
     /// Reads `LOWEST-HIGHEST` or `HIGHEST`, in which a limit can be missing. Returns false if it is invalid.
     bool readLimits(TrackerField &limited, const QString &limits) const;
     QString limitsText(const TrackerField &limited) const; ///< reverses readLimits()

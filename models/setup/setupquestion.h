@@ -32,6 +32,13 @@ struct SetupProblem
     QString text; ///< translated
 };
 
+/// An answer to a question about days.
+struct ScheduleChoice
+{
+    QString text;   ///< translated
+    QString answer; ///< if it contains `%1`, the user also chooses a number of days
+};
+
 /// An optional question that completes a tracker.
 struct SetupQuestion
 {
@@ -42,7 +49,8 @@ struct SetupQuestion
     QString answer = {};      ///< describes the current state of the tracker
     QString example = {};     ///< shows the form of an answer
     QStringList choices = {}; ///< if not empty, the answer is one of them
-    bool isSchedule = false;  ///< the answer is a Schedule::toString() or a timesPerWeekAnswer()
+    /// If not empty, the answer is a Schedule::toString() for every day or for weekdays, or one of these.
+    QList<ScheduleChoice> otherSchedules = {};
 };
 
 struct SetupResult
@@ -51,9 +59,5 @@ struct SetupResult
     QDate targetStart = {};                   ///< for EntryStore::saveTracker()
     std::optional<SetupProblem> problem = {}; ///< of the first question that has one
 };
-
-/// Returns the times per week in the answer \p text, such as `3/week`, or 0 if it is a schedule.
-int timesPerWeekIn(const QString &text);
-QString timesPerWeekAnswer(int times); ///< reverses timesPerWeekIn()
 
 } // namespace daybook

@@ -24,12 +24,13 @@ struct TrackerSummary
     // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
     // field.
     Period period = {}; ///< the running target period; a week or a month without a target is rolling
-    std::optional<Rational> total = {};     ///< of `period`; empty if no meter readings cover it
-    std::optional<double> progress = {};    ///< `total` divided by targetLimit(); can exceed 1
-    int targetComparison = 0;               ///< compareWithTarget() for `total`
-    Rational dueTotal = {};                 ///< the sum of the due items of `period`, for a budget
-    int streak = 0;                         ///< Streak::current of a target with a minimum, otherwise 0
-    DateRange history = {};                 ///< from the first entry or the start of the tracker to today
+    std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
+    std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
+    int targetComparison = 0;            ///< compareWithTarget() for `total`
+    Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget
+    int streak = 0;                      ///< Streak::current of a target with a minimum, otherwise 0
+    QList<QDate> uncheckedDays = {}; ///< the recent days that the user can still check; set by the subject
+    DateRange history = {};          ///< from the first entry or the start of the tracker to today
     std::optional<Bucket> latestMonth = {}; ///< see MeterSeries::latestMonth()
 
     QVariant details = {}; ///< belongs to the subject of the tracker

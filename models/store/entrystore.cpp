@@ -4,6 +4,7 @@
 #include "models/store/entryqueries.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/textsearch.h"
 
 #include <QSet>
@@ -230,15 +231,16 @@ Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
 Result<QList<RecordChange>> EntryStore::datedChanges(Tracker tracker, QDate targetStart) const
 {
     TRY_ASSIGN(const QDate day, today());
-    if (entryStyleOf(tracker).recordsLapses && tracker.startDay.isNull() && !tracker.stored.latestEntryAt)
-        tracker.startDay = day;
-    return trackerChanges(withStartTimes(tracker, day, handle().clock->now()), targetStart);
+    tracker = withStartTimes(tracker, day, handle().clock->now());
+    subjectOf(tracker).dateSettings(tracker, day);
+    return trackerChanges(tracker, targetStart);
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)
 {
     TRY_ASSIGN(const QDate day, today());
     tracker.setState(TrackerState::Archived, day);
+    subjectOf(tracker).dateSettings(tracker, day);
     return apply(MutationKind::Edit, trackerChanges(tracker));
 }
 
@@ -246,6 +248,7 @@ Result<void> EntryStore::restoreTracker(Tracker tracker)
 {
     TRY_ASSIGN(const QDate day, today());
     tracker.setState(TrackerState::Active, day);
+    subjectOf(tracker).dateSettings(tracker, day);
     return apply(MutationKind::Edit, trackerChanges(tracker));
 }
 
@@ -280,12 +283,53 @@ Result<bool> EntryStore::shareSystemSettings()
     TRY_ASSIGN(const AccountSettings stored, settings());
     if (!lacksSystemSettings(all, stored))
         return false;
+    TRY(applyWithoutUndo({automatic}));
+    return true;
+}
+
+Result<bool> EntryStore::storeImpliedSettings(const TrackerList &recent)
+{
+    const auto changesOf = [this](const TrackerList &list) -> Result<QList<RecordChange>> {
+        QList<RecordChange> changes;
+        for (Tracker tracker : list.listed()) {
+            if (!tracker.stored.record || !traitsOf(tracker).hasPortions)
+                continue;
+            TRY_ASSIGN(const QDate day, today());
+            subjectOf(tracker).dateSettings(tracker, day);
+            // The record of the tracker stays as it is, so that it cannot conflict with the edit of a user.
+            changes += settingChanges(tracker, {});
+        }
+        return changes;
+    };
+    TRY_ASSIGN(QList<RecordChange> changes, changesOf(recent));
+    if (!changes.isEmpty()) {
+        TRY_ASSIGN(const TrackerList current, trackers());
+        TRY_ASSIGN(changes, changesOf(current));
+    }
+    if (changes.isEmpty())
+        return false;
+    TRY(applyWithoutUndo(changes));
+    return true;
+}
+
+Result<void> EntryStore::applyWithoutUndo(const QList<RecordChange> &changes)
+{
     UndoHistory history = takeUndoHistory();
-    const Result<void> applied = apply(MutationKind::Edit, {automatic});
+    const Result<void> applied = apply(MutationKind::Edit, changes);
     takeUndoHistory();
     restoreUndoHistory(std::move(history));
-    TRY(applied);
-    return true;
+    return applied;
+}
+
+QString EntryStore::confirmation(const Tracker &tracker, const RecordId &id, const QLocale &locale) const
+{
+    if (!traitsOf(tracker).hasPortions) // Saving other entries needs no further read.
+        return {};
+    const auto added = entry(id);
+    if (!added)
+        return {};
+    const auto adjacent = adjacentEntries(tracker, added->fields.recordedAt, id);
+    return adjacent ? subjectOf(tracker).confirmation(tracker, added->fields, *adjacent, locale) : QString();
 }
 
 Result<int> EntryStore::usualSign(const Tracker &tracker, const QList<RecordId> &excludedIds) const
@@ -327,10 +371,12 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
     const auto isMeter = [&tracker](const TrackerField &field) {
         return tracker.aggregationOf(field) == TrackerKind::Meter;
     };
-    if (!tracker.spendingField() && std::ranges::none_of(tracker.fields, isMeter))
+    if (!tracker.spendingField() && !traitsOf(tracker).hasPortions &&
+        std::ranges::none_of(tracker.fields, isMeter))
         return AdjacentEntries{earlier, {}, now};
     TRY_ASSIGN(const auto later, nearest(Qt::AscendingOrder));
-    return AdjacentEntries{earlier, later, now};
+    TRY_ASSIGN(const AccountSettings stored, settings());
+    return AdjacentEntries{earlier, later, now, stored.dayStartHour};
 }
 
 Result<AccountSettings> EntryStore::settings() const

@@ -82,6 +82,10 @@ public:
     /// Stores the week start and time zone of this system for all devices, unless the account has them. It is
     /// no undo step. Call it before a sync. \returns true if it has changed a record.
     Result<bool> shareSystemSettings();
+    /// Stores the settings that the subjects derive, such as the schedule
+    /// that Daybook 3.0 has edited. It reads the trackers only if their \p recent state lacks a setting. It
+    /// is no undo step. \returns true if it has changed a record.
+    Result<bool> storeImpliedSettings(const TrackerList &recent);
 
     /// Returns the sign of most recent values in the first field of \p tracker, or 0. Ignores
     /// the entries \p excludedIds.
@@ -90,6 +94,9 @@ public:
     /// entry \p excludedId, which may be null.
     Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                             const RecordId &excludedId) const;
+    /// Returns the confirmation() of the subject for the stored entry \p id of \p tracker, or an empty
+    /// string.
+    QString confirmation(const Tracker &tracker, const RecordId &id, const QLocale &locale) const;
 
     Result<AccountSettings> settings() const;
     /// Writes a record for each member in which \p settings differs from the stored settings.
@@ -97,6 +104,7 @@ public:
 
 private:
     friend class BulkEditor;
+    friend class DoseEditor;
     friend class ImportWriter; // Takes checked entries, and stores them under the ids of their rows.
     friend class RecurrenceEditor;
 
@@ -113,6 +121,7 @@ private:
 
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
     Result<QList<RecordChange>> datedChanges(Tracker tracker, QDate targetStart) const;
+    Result<void> applyWithoutUndo(const QList<RecordChange> &changes);
     Result<void> checkName(const Tracker &tracker) const;
     Result<RecordId> insertEntry(const EntryFields &fields);
 };

@@ -91,7 +91,7 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
                      [&rank](const Tracker *a, const Tracker *b) { return rank(b) < rank(a); });
     QList<Tracker> selected;
     for (const Tracker *tracker : ranking) {
-        if (selected.size() < TrackerOverview::maxSummaries || tracker->reminder)
+        if (selected.size() < TrackerOverview::maxSummaries || hasReminders(*tracker))
             selected.append(*tracker);
     }
     return selected;

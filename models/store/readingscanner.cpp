@@ -74,8 +74,9 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
 Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
 {
     const int labelField = int(valueFields().size());
-    TRY_ASSIGN(auto row, m_reader.cursorAt(entryCollection().name, keys,
-                                           valueFields() + QStringList{u"label"_s, u"note"_s}));
+    TRY_ASSIGN(auto row,
+               m_reader.cursorAt(entryCollection().name, keys,
+                                 valueFields() + QStringList{u"label"_s, u"note"_s, u"confirmed"_s}));
     for (QList<Reading> found;;) {
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
@@ -87,6 +88,7 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
         reading.id = row.id();
         reading.label = storedTextOf(row.value(labelField));
         reading.note = storedTextOf(row.value(labelField + 1));
+        reading.isConfirmed = row.value(labelField + 2) == FieldValue(true);
     }
 }
 

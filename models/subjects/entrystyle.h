@@ -44,7 +44,7 @@ public:
     QMap<QString, QString> qualifiers = {};
     bool offersMeterReplacement = true; ///< otherwise only the question about a lower reading offers it
 
-    /// An entry records a failure. The tracker therefore has a Tracker::startDay.
+    /// An entry records a failure.
     bool recordsLapses = false;
     Done done = Done::FocusInput;
     QString lastEntryText = tr("%1 · last entry %2"); ///< joins the texts for a due time and the last entry

@@ -29,16 +29,17 @@ std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale)
     return found == templates.end() ? std::nullopt : std::optional(found->tracker);
 }
 
-QList<SetupQuestion> setupQuestions(const Tracker &tracker, const QLocale &locale, const SetupTexts &typed)
+QList<SetupQuestion> setupQuestions(const Tracker &tracker, const QLocale &locale, QDate today,
+                                    const SetupTexts &typed)
 {
-    return subjectOf(tracker).questions({tracker, {typed}, locale});
+    return subjectOf(tracker).questions({tracker, {typed}, locale, today});
 }
 
 SetupResult applySetup(const Tracker &tracker, const SetupAnswers &answers, const Calendar &calendar,
-                       QDate today, const QLocale &locale)
+                       QDate today, const QLocale &locale, Instant now)
 {
-    SetupEditor editor{tracker, answers, locale, today};
-    for (const SetupQuestion &question : setupQuestions(tracker, locale)) {
+    SetupEditor editor{tracker, answers, locale, today, now};
+    for (const SetupQuestion &question : setupQuestions(tracker, locale, today)) {
         if (answers.texts.value(question.item, question.answer) == question.answer)
             continue;
         editor.select(question);

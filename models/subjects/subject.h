@@ -18,6 +18,13 @@ struct TrackerTemplate
     Tracker tracker;     ///< has translated names and no id; see newTracker()
 };
 
+/// The translated name and value of a SubjectSetting.
+struct SettingText
+{
+    QString title = {};
+    QString value = {};
+};
+
 /// The job of a tracker, such as a medication or money. Each folder next to this file implements one subject,
 /// and overrides the functions in which it differs from a plain tracker. See "Subjects" in architecture.md.
 ///
@@ -34,9 +41,37 @@ public:
     /// The keys of the fields must be the same in every language, so that scripts and other devices can rely
     /// on them.
     virtual QList<TrackerTemplate> templates(const QLocale &) const { return {}; }
-    /// Returns up to three questions.
     virtual QList<SetupQuestion> questions(const SetupEditor &) const { return {}; }
     virtual EntryStyle entryStyle(const Tracker &) const { return {}; }
+
+    /// Gives a first day to each setting of a tracker that needs one and has none. The store calls this
+    /// function before it saves the tracker, and after another device has changed it.
+    virtual void dateSettings(Tracker &, QDate /*today*/) const {}
+    virtual SettingText settingText(const SubjectSetting &, const Tracker &, const QLocale &) const
+    {
+        return {};
+    }
+
+    /// Returns the value of a one-click entry for a day. It is empty only if Tracker::defaultValue is.
+    virtual std::optional<Quantity> defaultValue(const Tracker &tracker, QDate) const
+    {
+        return tracker.defaultValue;
+    }
+    /// Returns a question about a new or changed entry, which precedes the general ones of checkEntry().
+    virtual std::optional<UnusualValue> findQuestion(const Tracker &, const EntryFields &,
+                                                     const AdjacentEntries &, bool /*isNew*/) const
+    {
+        return {};
+    }
+    /// Returns a sentence about the effect of an entry that has been added, or an empty string.
+    virtual QString confirmation(const Tracker &, const EntryFields &, const AdjacentEntries &,
+                                 const QLocale &) const
+    {
+        return {};
+    }
+    /// Returns the time that is due when the device's clock shows \p now. See "Reminders" in trackers.md.
+    virtual std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
+                                                   const OffsetDateTime &now, int dayStartHour) const;
 
     /// Completes the result of computeStatistics() for the same source, usually in its `details`.
     virtual Result<void> addStatistics(TrackerStatistics &, ReadingSource &) const { return {}; }
@@ -76,6 +111,16 @@ QList<const Subject *> allSubjects();
 const Subject &subjectOf(const Tracker &tracker);
 inline const SubjectTraits &traitsOf(const Tracker &tracker) { return subjectOf(tracker).traits; }
 inline EntryStyle entryStyleOf(const Tracker &tracker) { return subjectOf(tracker).entryStyle(tracker); }
+inline std::optional<Quantity> defaultValueOn(const Tracker &tracker, QDate day)
+{
+    return subjectOf(tracker).defaultValue(tracker, day);
+}
+/// Returns true if \p tracker can have a dueReminder().
+inline bool hasReminders(const Tracker &tracker) { return tracker.reminder || traitsOf(tracker).hasPortions; }
+/// Returns the result of Subject::dueReminder(), unless \p tracker is archived or merged. The function is
+/// pure.
+std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
+                                       const OffsetDateTime &now, int dayStartHour);
 /// Returns the traits of Tracker::declaredSubject, regardless of the current fields.
 const SubjectTraits &declaredTraitsOf(const Tracker &tracker);
 /// Returns the key of the view with which a page opens. That is the first visible field, unless the tracker
@@ -87,12 +132,13 @@ QList<TrackerTemplate> trackerTemplates(const QLocale &locale = {});
 /// Returns the tracker of the template \p id, or no value if there is no such template.
 std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale = {});
 
-/// Returns up to three questions for the subject of \p tracker. Their titles follow the units in \p typed.
-QList<SetupQuestion> setupQuestions(const Tracker &tracker, const QLocale &locale,
+/// Returns the questions for the subject of \p tracker. Their titles follow the units in \p typed.
+QList<SetupQuestion> setupQuestions(const Tracker &tracker, const QLocale &locale, QDate today,
                                     const SetupTexts &typed = {});
-/// Returns \p tracker with \p answers, and without Tracker::isSetupPending.
+/// Returns \p tracker with \p answers, and without Tracker::isSetupPending. Only a count of a stock needs \p
+/// now.
 SetupResult applySetup(const Tracker &tracker, const SetupAnswers &answers, const Calendar &calendar,
-                       QDate today, const QLocale &locale);
+                       QDate today, const QLocale &locale, Instant now = {});
 
 /// Returns the figures that suit the tracker's subject and have a value, the most important first.
 QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});

@@ -73,6 +73,12 @@ Tracker Tracker::placeholder(const RecordId &id, const EntryValues &values)
     return tracker;
 }
 
+void Tracker::setSubjectSetting(const SubjectSetting &setting)
+{
+    subjectSettings.removeIf(std::bind_front(&SubjectSetting::isSameSetting, std::cref(setting)));
+    subjectSettings += setting;
+}
+
 void Tracker::setState(TrackerState newState, QDate today)
 {
     if (newState == state)

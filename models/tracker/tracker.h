@@ -51,6 +51,22 @@ struct CalculatedField
     bool operator==(const CalculatedField &) const = default;
 };
 
+/// A stored setting that only the subject of its tracker understands.
+struct SubjectSetting
+{
+    QString kind;
+    QDate from = {};
+    QString key = {}; ///< distinguishes the settings of one day; the settings without a key form a history
+    Fields value = {};
+
+    bool isSameSetting(const SubjectSetting &other) const
+    {
+        return kind == other.kind && from == other.from && key == other.key;
+    }
+
+    bool operator==(const SubjectSetting &) const = default;
+};
+
 /// The stage in the life of a tracker. Its record is never deleted, because entries can still arrive.
 enum class TrackerState { Active, Archived, Deleted, Merged };
 
@@ -90,12 +106,18 @@ struct Tracker
     QMap<QString, QString> mergedFields = {}; ///< the keys of the fields in `mergedInto`, by their keys here
     Fields mergedProperties = {};             ///< the movableProperties() that the merge has copied
     QList<RecordId> distinctFrom = {};        ///< the namesakes that the user does not want to merge
+    QList<SubjectSetting> subjectSettings = {}; ///< in no particular order
+    /// Set by a subject that derives `reminder` and `defaultValue` from its settings, so that it can detect
+    /// other edits of both. Daybook 3.0 drops it when it changes the reminder.
+    QString reminderMark = {};
 
     StoredTracker stored = {}; ///< the merge bases for an edit of the other members
 
     /// Returns the tracker for the entries of \p id while its record has not arrived. It has a field for each
     /// of \p values.
     static Tracker placeholder(const RecordId &id, const EntryValues &values = {});
+
+    void setSubjectSetting(const SubjectSetting &setting); ///< adds \p setting, or replaces its value
 
     /// Sets `state`. The rules of a tracker that becomes active skip the days on which it was not.
     void setState(TrackerState newState, QDate today);

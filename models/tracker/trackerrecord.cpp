@@ -155,16 +155,17 @@ std::optional<Reminder> decodeReminder(const Fields &object)
     return reminder.times.isEmpty() ? std::nullopt : std::optional(reminder);
 }
 
-FieldValue encodeReminder(const std::optional<Reminder> &reminder)
+FieldValue encodeReminder(const std::optional<Reminder> &reminder, const QString &mark = {})
 {
     if (!reminder)
-        return {};
+        return objectOf({{u"mark"_s, mark}});
     QStringList times;
     for (const QTime time : reminder->times)
         times += time.toString(u"HH:mm"_s);
     return objectOf({{u"times"_s, textSet(times)},
                      {u"days"_s, reminder->days.toString()},
-                     {u"from"_s, reminder->from.toString(Qt::ISODate)}});
+                     {u"from"_s, reminder->from.toString(Qt::ISODate)},
+                     {u"mark"_s, mark}});
 }
 
 void decodeState(const Fields &stored, Tracker &tracker)
@@ -200,7 +201,7 @@ Fields encodeProperties(const Tracker &tracker)
             {u"period"_s, periodUnitName(tracker.targetPeriod)},
             {u"monthStartDay"_s, numberOrAbsent(tracker.monthStartDay, 1)},
             {u"defaultValue"_s, defaultValue},
-            {u"reminder"_s, encodeReminder(tracker.reminder)},
+            {u"reminder"_s, encodeReminder(tracker.reminder, tracker.reminderMark)},
             {u"groupName"_s, tracker.group},
             {u"position"_s, tracker.position},
             {u"person"_s, tracker.person},
@@ -277,6 +278,7 @@ Tracker decodeTracker(const Record &record)
         .declaredSubject = subject == u"other" ? QString() : subject,
         .isSetupPending = stored.get<bool>(u"setupPending"_s),
         .startDay = QDate::fromString(stored.get<QString>(u"startDay"_s), Qt::ISODate),
+        .reminderMark = membersOf(stored.value(u"reminder"_s)).get<QString>(u"mark"_s),
         .stored = {.record = record}};
     if (tracker.name.isEmpty())
         tracker.name = Tracker::placeholder(record.id).name;

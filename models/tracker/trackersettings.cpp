@@ -129,6 +129,8 @@ bool decodeSetting(const Fields &setting, Tracker &tracker)
         if (constant == tracker.calculatedFields.end() || !number)
             return false;
         insertSetting(constant->constants, {from, *number, unit});
+    } else if (const auto other = toSubjectSetting(setting)) {
+        tracker.subjectSettings += *other;
     } else {
         return false;
     }
@@ -151,6 +153,17 @@ const Collection &trackerSettingCollection()
                    {.name = u"copied"_s, .type = Field::Boolean, .mergeGroup = 1}},
         .implicitState = inactiveSetting};
     return collection;
+}
+
+std::optional<SubjectSetting> toSubjectSetting(const Fields &setting)
+{
+    using namespace settingkind;
+    const auto kind = setting.get<QString>(u"kind"_s);
+    if (QList{target, tariff, skippedDay, goal, constant, sensor}.contains(kind) ||
+        setting.contains(u"sensor"_s) || setting.contains(u"label"_s))
+        return {};
+    return SubjectSetting{kind, QDate::fromString(setting.get<QString>(u"from"_s), Qt::ISODate),
+                          setting.get<QString>(u"field"_s), membersOf(setting.value(u"value"_s))};
 }
 
 RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey)
@@ -209,6 +222,8 @@ QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
     }
     for (const QDate day : tracker.skippedDays)
         add(datedSetting(settingkind::skippedDay, {}, day), {});
+    for (const SubjectSetting &setting : tracker.subjectSettings)
+        add(datedSetting({}, setting.key, setting.from).set(u"kind"_s, setting.kind), setting.value);
     return settings;
 }
 

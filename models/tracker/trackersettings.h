@@ -17,6 +17,9 @@ inline constexpr QLatin1StringView constant("constant");
 inline constexpr QLatin1StringView sensor("sensor");
 } // namespace settingkind
 
+/// Converts \p setting of trackerSettingCollection(), unless it has one of the kinds above.
+std::optional<SubjectSetting> toSubjectSetting(const Fields &setting);
+
 /// Returns the id of the record for TrackerField::sensors, so that the server need not read other settings.
 RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey);
 

@@ -1,5 +1,6 @@
 #include "models/tracker/unusualvalue.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/tracker/valuetext.h"
 
 #include <QCoreApplication>
@@ -42,10 +43,16 @@ QString UnusualValue::question(const QLocale &locale) const
     case Reason::Implausible:
         return Plausibility::tr("%1 is an unlikely value. Is it correct?")
             .arg(formatQuantity(field, value, locale));
+    case Reason::UnusualPortion:
+        text = Plausibility::tr("%1 is not the usual dose, %2. Is it correct?");
+        break;
+    case Reason::SamePortion:
+        return Plausibility::tr("This dose is already recorded (%1). Did you take another one?")
+            .arg(dateTimeText(adjacentTime, locale));
     case Reason::SamePayment:
         return Plausibility::tr("A payment of %1 is already recorded for %2. Is this another one?")
             .arg(formatQuantity(field, adjacentValue, locale),
-                 locale.toString(adjacentDate, QLocale::ShortFormat));
+                 locale.toString(adjacentTime.date(), QLocale::ShortFormat));
     case Reason::ImportedCopy:
         return Plausibility::tr("This imported entry equals another one. Do both count?");
     case Reason::InFuture:

@@ -8,8 +8,9 @@ namespace daybook {
 struct AdjacentEntries
 {
     QList<Entry> earlier = {};       ///< includes entries with the same time
-    QList<Entry> later = {};         ///< needed only for a meter and for money
+    QList<Entry> later = {};         ///< needed only for a meter, for money and for portions
     std::optional<Instant> now = {}; ///< if set, a time in the distant future or past is unusual
+    int dayStartHour = 0;
 };
 
 /// A value that the user should confirm. Only the user knows whether the cause is a typing error, a replaced
@@ -25,8 +26,10 @@ struct UnusualValue
         Implausible, ///< no person has this weight, or sleeps this long
         InFuture,
         InDistantPast,
-        SamePayment, ///< a bank row or a recurring entry has this payment already
-        ImportedCopy ///< the entry was imported before its original had synced
+        UnusualPortion, ///< `adjacentValue` is the usual one
+        SamePortion,    ///< an entry at `adjacentTime` records this portion already
+        SamePayment,    ///< a bank row or a recurring entry has this payment already
+        ImportedCopy    ///< the entry was imported before its original had synced
     };
 
     Reason reason;
@@ -35,7 +38,7 @@ struct UnusualValue
     Quantity value = {};
     /// The next reading for AboveNextReading, the second value for Swapped, and otherwise the previous value.
     Quantity adjacentValue = {};
-    QDate adjacentDate = {}; ///< of the other entry, for SamePayment
+    EntryTime adjacentTime = {}; ///< of the other entry, for SamePayment and SamePortion
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
     bool isAboutDuplicate() const { return reason == Reason::SamePayment || reason == Reason::ImportedCopy; }

@@ -149,7 +149,7 @@ void TrackerChart::updateLegend()
 {
     const ChartData &chart = m_view->chartData();
     const qsizetype fieldCount = chart.isCalendar() ? 1 : chart.statistics().tracker.visibleFields().size();
-    const bool showsDoses = dosesOf(chart.statistics()).has_value();
+    const bool showsDoses = medicationStateOf(chart.statistics()).has_value();
     m_view->setHidden(chart.isCalendar() || showsDoses);
     m_doses->setVisible(showsDoses);
     m_caption->setHidden(showsDoses);

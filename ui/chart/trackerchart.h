@@ -35,6 +35,7 @@ public:
     void setStatistics(const TrackerStatistics &statistics);
     ChartView &view() { return *m_view; }
     HabitCalendar &calendar() { return *m_calendar; }
+    DoseTable &doses() { return *m_doses; }
 
 Q_SIGNALS:
     /// Emitted when the user clicks \p label in the totals by label, or presses Enter on it.

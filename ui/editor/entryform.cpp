@@ -18,6 +18,7 @@ using namespace Qt::StringLiterals;
 
 EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     : QWidget(parent),
+      m_clock(clock),
       m_inputs(new EntryInputs(u"quickEntry"_s)),
       m_note(new QLineEdit),
       m_time(new TimestampEdit(clock)),
@@ -61,6 +62,7 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 {
     const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
+    m_inputs->setToday(EntryTime(withLocalOffset(m_clock.now())).date());
     m_inputs->setTracker(tracker.value_or(defaultTracker()));
     if (id != m_trackerId) {
         if (const auto previousId = std::exchange(m_trackerId, id))

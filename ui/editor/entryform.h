@@ -84,6 +84,7 @@ private:
     void setJournal(const std::optional<RecordId> &trackerId);
     void save();
 
+    const Clock &m_clock;
     EntryInputs *m_inputs;
     QLineEdit *m_note;
     TimestampEdit *m_time;

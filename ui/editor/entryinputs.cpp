@@ -197,19 +197,19 @@ Tracker EntryInputs::shownTracker() const
     return tracker;
 }
 
-/// Returns the default value for the input \p bound; see applyDefaultValue().
-std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound) const
+/// Returns the default value for the input \p bound on \p day; see applyDefaultValue().
+std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound, QDate day) const
 {
     const bool isFirstField = !bound.isOldMeter && bound.field.key == m_tracker.fields.first().key;
     if (!isFirstField || m_entry)
         return {};
-    return m_tracker.defaultValue;
+    return defaultValueOn(m_tracker, day);
 }
 
 QString EntryInputs::placeholderText(const BoundInput &bound) const
 {
     const TrackerField &field = bound.field;
-    if (const auto value = defaultValue(bound))
+    if (const auto value = defaultValue(bound, m_today))
         return formatValue(field, withTypedSign(m_tracker, field.key, *value), locale());
     if (field.isDuration())
         return tr("h:mm");
@@ -714,7 +714,7 @@ bool EntryInputs::readValues(EntryFields &entry)
 bool EntryInputs::applyDefaultValue(EntryFields &entry, const QString &note)
 {
     const BoundInput first = boundInputs().constFirst();
-    const std::optional<Quantity> value = defaultValue(first);
+    const std::optional<Quantity> value = defaultValue(first, entry.recordedAt.date());
     if (!value || first.valueIn(entry) || first.input->isHidden())
         return true;
     // Only a line edit shows the default value. If another input has a value, an unchecked box means "no".
@@ -725,15 +725,15 @@ bool EntryInputs::applyDefaultValue(EntryFields &entry, const QString &note)
         return true;
     }
     if (!m_isDefaultValueDeclined)
-        askAboutDefaultValue(first);
+        askAboutDefaultValue(first, withTypedSign(m_tracker, first.field.key, *value));
     return m_isDefaultValueDeclined;
 }
 
-void EntryInputs::askAboutDefaultValue(const BoundInput &first)
+void EntryInputs::askAboutDefaultValue(const BoundInput &first, const Quantity &value)
 {
     const EntryStyle style = entryStyleOf(m_tracker);
     QWidget *note = m_inputs.value(u"note"_s, this);
-    m_handleChoice = [this, input = first.input, defaultText = placeholderText(first),
+    m_handleChoice = [this, input = first.input, defaultText = formatValue(first.field, value, locale()),
                       acceptText = style.withDefaultText, note](const QString &choice) {
         if (choice == acceptText)
             input->setText(defaultText);
@@ -742,7 +742,6 @@ void EntryInputs::askAboutDefaultValue(const BoundInput &first)
         note->setFocus();
         Q_EMIT submitRequested();
     };
-    const Quantity value = withTypedSign(m_tracker, first.field.key, *defaultValue(first));
     m_message->showQuestion(style.noteQuestion.arg(formatQuantity(first.field, value, locale())),
                             {style.withDefaultText, style.withoutDefaultText}, note);
     note->setFocus();

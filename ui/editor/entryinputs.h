@@ -49,6 +49,7 @@ public:
 
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
     void setTrackers(const TrackerList &trackers);
+    void setToday(QDate today) { m_today = today; } ///< The next setTracker() shows its default value.
     /// Shows the fields of \p tracker, and hides the chooser.
     ///
     /// If only the definition has changed, each text stays with its field, and a removed field remains
@@ -115,7 +116,7 @@ private:
     void moveEntry(const Tracker &target);
     void showEntryValues();
     Tracker shownTracker() const;
-    std::optional<Quantity> defaultValue(const BoundInput &bound) const;
+    std::optional<Quantity> defaultValue(const BoundInput &bound, QDate day) const;
     QString placeholderText(const BoundInput &bound) const;
     bool isMeter(const TrackerField &field) const
     {
@@ -137,7 +138,7 @@ private:
 
     bool readValues(EntryFields &entry);
     bool applyDefaultValue(EntryFields &entry, const QString &note);
-    void askAboutDefaultValue(const BoundInput &first);
+    void askAboutDefaultValue(const BoundInput &first, const Quantity &value);
     bool hasBothMeterReadings(const EntryFields &entry);
     void ask(const UnusualValue &question);
 
@@ -158,6 +159,7 @@ private:
 
     const EntryLookup *m_lookup = nullptr;
     TrackerList m_trackers;
+    QDate m_today;
     std::optional<Tracker> m_fixedTracker;
     Tracker m_tracker;            ///< m_fixedTracker, or the tracker in the chooser
     QList<TrackerField> m_fields; ///< the fields that have an input

@@ -112,6 +112,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
     connect(&state, &AccountState::dueItemsChanged, this, &EntryPage::updateSections);
     connect(&state, &AccountState::dueRemindersChanged, this, &EntryPage::updateSections);
+    connect(&state, &AccountState::summariesChanged, this, &EntryPage::updateSections);
     connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);

@@ -1,11 +1,13 @@
 #include "ui/pages/pagearea.h"
 
+#include "models/subjects/medication/dosesetup.h"
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/pages/entrypage.h"
+#include "ui/pages/setuppanel.h"
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/today/todaypage.h"
@@ -262,6 +264,11 @@ void PageArea::connectDueItems(const DueItemList &list)
     connect(&list, &DueItemList::reminderDone, this, &PageArea::finishReminder);
     connect(&list, &DueItemList::reminderPostponed, this, &PageArea::reminderPostponed);
     connect(&list, &DueItemList::reminderSkipped, this, &PageArea::reminderSkipped);
+    connect(&list, &DueItemList::doseCommandChosen, this, &PageArea::doseCommandChosen);
+    connect(&list, &DueItemList::refillRequested, this, [this](const RecordId &id) {
+        activatePage(Destination::forTracker(id));
+        m_entryPage->setupPanel().focusQuestion(doseitem::stock);
+    });
     connect(&list, &DueItemList::emptied, this, &PageArea::focusFirstInput);
 }
 
@@ -275,7 +282,8 @@ void PageArea::finishReminder(const DueReminder &reminder)
     else if (action == EntryStyle::Done::CheckDay)
         Q_EMIT dayCheckRequested(tracker.id, reminder.time.day, true);
     else if (action == EntryStyle::Done::AddDefault)
-        Q_EMIT doseRequested(tracker.id);
+        Q_EMIT doseCommandChosen(
+            {DoseCommand::Take, tracker.id, DoseTime{reminder.time.day, reminder.time.time}});
     else if (m_destination.page != Destination::Page::Today || !m_todayPage->focusCard(tracker.id))
         activatePage(Destination::forTracker(tracker.id));
 }

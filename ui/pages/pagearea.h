@@ -71,8 +71,7 @@ Q_SIGNALS:
     void sampleDataRequested();
     /// Requests to add the one-click entry of the tracker \p trackerId on \p day, or to remove it.
     void dayCheckRequested(const daybook::RecordId &trackerId, QDate day, bool isChecked);
-    void doseRequested(
-        const daybook::RecordId &trackerId); ///< Requests to add the usual dose with the current time.
+    void doseCommandChosen(const daybook::DoseCommand &command);
     void reminderPostponed(const daybook::DueReminder &reminder);
     void reminderSkipped(const daybook::DueReminder &reminder);
 

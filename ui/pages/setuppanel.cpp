@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QSpinBox>
 
 namespace daybook {
 
@@ -25,7 +26,7 @@ SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *p
       m_state(state),
       m_heading(createHintLabel()),
       m_editorButton(new QPushButton(tr("All Settings…"))),
-      m_row(new QHBoxLayout),
+      m_grid(new QGridLayout),
       m_saveButton(new QPushButton(tr("Save"))),
       m_closeButton(new QPushButton),
       m_message(new InlineMessage)
@@ -44,7 +45,7 @@ SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *p
     }
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 10);
-    column->addLayout(m_row);
+    column->addLayout(m_grid);
     column->addWidget(m_message);
     column->addLayout(footer);
     hide();
@@ -77,14 +78,13 @@ void SetupPanel::setTracker(const std::optional<Tracker> &tracker)
     const auto isCurrent = [](const Input &input, const SetupQuestion &question) {
         return input.question.item == question.item && input.question.answer == question.answer;
     };
-    if (!isHidden() && editedTexts().isEmpty() &&
-        !std::ranges::equal(m_inputs, setupQuestions(*tracker, locale()), isCurrent))
+    if (!isHidden() && editedTexts().isEmpty() && !std::ranges::equal(m_inputs, questions(), isCurrent))
         setOpen(true);
 }
 
 void SetupPanel::toggle()
 {
-    if (!m_tracker || setupQuestions(*m_tracker, locale()).isEmpty()) {
+    if (questions().isEmpty()) {
         Q_EMIT editorRequested();
         return;
     }
@@ -93,12 +93,29 @@ void SetupPanel::toggle()
         m_inputs.first().control->setFocus();
 }
 
+void SetupPanel::focusQuestion(const QString &item)
+{
+    if (isHidden())
+        setOpen(true);
+    for (const Input &input : std::as_const(m_inputs)) {
+        if (input.question.item == item)
+            input.control->setFocus();
+    }
+}
+
 void SetupPanel::finishSaving()
 {
     if (!m_isSaving)
         return;
     setOpen(false);
     Q_EMIT finished();
+}
+
+QDate SetupPanel::today() const { return m_state.calendar().dayAt(m_clock.now()); }
+
+QList<SetupQuestion> SetupPanel::questions(const SetupTexts &typed) const
+{
+    return m_tracker ? setupQuestions(*m_tracker, locale(), today(), typed) : QList<SetupQuestion>();
 }
 
 void SetupPanel::setOpen(bool isOpen)
@@ -118,12 +135,15 @@ void SetupPanel::setOpen(bool isOpen)
 
 void SetupPanel::createInputs()
 {
+    constexpr int columnCount = 4;
+    for (int index = 0; index < columnCount; ++index)
+        m_grid->setColumnStretch(index, 0);
     const Tracker tracker = m_tracker.value_or(Tracker());
     m_heading->setText(tracker.isSetupPending ? tr("These questions are optional.") : QString());
     m_closeButton->setText(tracker.isSetupPending ? tr("Skip") : tr("Cancel"));
     const SetupTexts draft = m_drafts.take(tracker.id);
     QWidget *previous = m_editorButton;
-    for (const SetupQuestion &question : setupQuestions(tracker, locale(), draft)) {
+    for (const SetupQuestion &question : questions(draft)) {
         auto *cell = new QWidget;
         auto *column = new QVBoxLayout(cell);
         column->setContentsMargins({});
@@ -134,9 +154,14 @@ void SetupPanel::createInputs()
         column->addStretch();
         input.control->setObjectName(u"setupAnswer%1"_s.arg(m_inputs.size()));
         input.control->setAccessibleName(question.title);
-        m_row->addWidget(cell, question.isSchedule ? 3 : 2);
+        const int index = int(m_inputs.size()) - 1;
+        m_grid->addWidget(cell, index / columnCount, index % columnCount);
+        if (index < columnCount)
+            m_grid->setColumnStretch(index, question.otherSchedules.isEmpty() ? 2 : 3);
         cell->show();
         setTabOrder(std::exchange(previous, input.control), input.control);
+        if (auto *interval = cell->findChild<QSpinBox *>(u"setupInterval"_s))
+            setTabOrder(std::exchange(previous, interval), interval);
         for (const auto boxes = cell->findChildren<QCheckBox *>(); QCheckBox * box : boxes)
             setTabOrder(std::exchange(previous, box), box);
     }
@@ -147,7 +172,7 @@ void SetupPanel::createControl(Input &input, const QString &text, QWidget &cell)
 {
     const SetupQuestion &question = input.question;
     const auto onEdited = [this, item = question.item] { handleEdit(item); };
-    if (question.isSchedule)
+    if (!question.otherSchedules.isEmpty())
         return createDaysControl(input, text, cell);
     if (question.choices.isEmpty()) {
         auto *edit = new QLineEdit(text);
@@ -171,33 +196,50 @@ void SetupPanel::createControl(Input &input, const QString &text, QWidget &cell)
 void SetupPanel::createDaysControl(Input &input, const QString &text, QWidget &cell)
 {
     enum { EveryDay, CertainDays };
-    const int times = timesPerWeekIn(text);
     const Schedule schedule = Schedule::fromString(text).value_or(Schedule());
     auto *days = new ScheduleEdit(u"setup"_s, ScheduleEdit::Choices::Weekdays, schedule);
+    auto *interval = new QSpinBox;
+    interval->setObjectName(u"setupInterval"_s);
+    interval->setAccessibleName(tr("Number of days"));
+    interval->setRange(2, Schedule::maxInterval);
+    //: %1 is a number of at least 2.
+    const QString intervalText = tr("Every %1 days");
+    interval->setPrefix(intervalText.section(u"%1"_s, 0, 0));
+    interval->setSuffix(intervalText.section(u"%1"_s, 1));
+    interval->setValue(text.left(text.size() - 1).toInt());
     auto *box = new QComboBox;
     box->addItems({tr("Every day"), tr("On certain days")});
-    for (int count = 1; count <= std::max(times, 6); ++count)
-        box->addItem(tr("%n time(s) a week", nullptr, count), count);
     box->setCurrentIndex(schedule == Schedule() ? EveryDay : CertainDays);
-    if (times > 0)
-        box->setCurrentIndex(box->findData(times));
-    cell.layout()->addWidget(box);
-    cell.layout()->addWidget(days);
-    days->setVisible(box->currentIndex() == CertainDays);
+    const auto answerOf = [interval](QString pattern) {
+        return pattern.replace(u"%1"_s, QString::number(interval->value()));
+    };
+    for (const ScheduleChoice &choice : std::as_const(input.question.otherSchedules)) {
+        box->addItem(choice.text, choice.answer);
+        if (answerOf(choice.answer) == text)
+            box->setCurrentIndex(box->count() - 1);
+    }
+    for (QWidget *widget : QWidgetList{box, interval, days})
+        cell.layout()->addWidget(widget);
+    const auto showDetails = [box, interval, days] {
+        interval->setVisible(box->currentData().toString().contains(u"%1"));
+        days->setVisible(box->currentIndex() == CertainDays);
+    };
+    showDetails();
 
     input.control = box;
-    input.text = [box, days] {
+    input.text = [box, days, answerOf] {
         if (box->currentData().isValid())
-            return timesPerWeekAnswer(box->currentData().toInt());
+            return answerOf(box->currentData().toString());
         const std::optional<Schedule> chosen =
             box->currentIndex() == EveryDay ? Schedule() : days->schedule();
         return chosen ? chosen->toString() : QString();
     };
-    const auto onEdited = [this, box, days, item = input.question.item] {
-        days->setVisible(box->currentIndex() == CertainDays);
+    const auto onEdited = [this, showDetails, item = input.question.item] {
+        showDetails();
         handleEdit(item);
     };
     connect(box, &QComboBox::currentIndexChanged, this, onEdited);
+    connect(interval, &QSpinBox::valueChanged, this, onEdited);
     connect(days, &ScheduleEdit::edited, this, onEdited);
 }
 
@@ -216,8 +258,7 @@ void SetupPanel::handleEdit(const QString &item)
     m_answers.confirmed.removeAll(item);
     m_answers.corrections.remove(item);
     m_message->clear();
-    for (const SetupQuestion &question :
-         setupQuestions(m_tracker.value_or(Tracker()), locale(), editedTexts())) {
+    for (const SetupQuestion &question : questions(editedTexts())) {
         for (const Input &input : std::as_const(m_inputs)) {
             if (input.question.item != question.item)
                 continue;
@@ -235,7 +276,7 @@ void SetupPanel::applyChoice(const QString &item)
     Input &input = *std::ranges::find(m_inputs, item, [](const Input &other) { return other.question.item; });
     input.question.answer = input.text();
     Tracker edited =
-        applySetup(*m_tracker, {{{item, input.text()}}}, m_state.calendar(), {}, locale()).tracker;
+        applySetup(*m_tracker, {{{item, input.text()}}}, m_state.calendar(), today(), locale()).tracker;
     edited.isSetupPending = m_tracker->isSetupPending;
     m_isSaving = false;
     Q_EMIT saveRequested(edited, {});
@@ -266,8 +307,8 @@ void SetupPanel::save()
     if (!m_tracker)
         return;
     m_answers.texts = editedTexts();
-    const SetupResult result = applySetup(*m_tracker, m_answers, m_state.calendar(),
-                                          m_state.calendar().dayAt(m_clock.now()), locale());
+    const SetupResult result =
+        applySetup(*m_tracker, m_answers, m_state.calendar(), today(), locale(), m_clock.now());
     if (result.problem)
         return showProblem(*result.problem);
     const auto isOther = [this](const Tracker &other) { return other.id != m_tracker->id; };

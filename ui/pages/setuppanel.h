@@ -7,7 +7,7 @@
 
 #include <functional>
 
-class QHBoxLayout;
+class QGridLayout;
 class QLabel;
 class QPushButton;
 
@@ -18,7 +18,7 @@ class InlineMessage;
 /// Asks the setupQuestions() of a tracker on its page. It is visible while Tracker::isSetupPending is set,
 /// and after toggle().
 ///
-/// The inputs have the object names `setupAnswer1` to `setupAnswer3`.
+/// The inputs have the object names `setupAnswer1`, `setupAnswer2` and so on.
 class SetupPanel final : public QWidget
 {
     Q_OBJECT
@@ -31,6 +31,7 @@ public:
     void setTracker(const std::optional<Tracker> &tracker);
     /// Shows or hides the questions. Emits editorRequested() instead if the tracker has none.
     void toggle();
+    void focusQuestion(const QString &item); ///< Shows the questions, and focuses SetupQuestion::item.
     /// Completes saveRequested() by hiding the panel. Has no effect after other changes.
     void finishSaving();
 
@@ -53,6 +54,8 @@ private:
         std::function<QString()> text = {};
     };
 
+    QDate today() const;
+    QList<SetupQuestion> questions(const SetupTexts &typed = {}) const;
     void setOpen(bool isOpen);
     void createInputs();
     void createControl(Input &input, const QString &text, QWidget &cell);
@@ -74,7 +77,7 @@ private:
     bool m_isSaving = false;
     QLabel *m_heading;
     QPushButton *m_editorButton;
-    QHBoxLayout *m_row;
+    QGridLayout *m_grid;
     QPushButton *m_saveButton;
     QPushButton *m_closeButton;
     InlineMessage *m_message;

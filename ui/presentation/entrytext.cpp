@@ -142,7 +142,8 @@ QString recordTitle(const Record &record, const TrackerList &trackers)
         return EntryText::tr("Tracker “%1”").arg(decodeTracker(record).name);
     const QString owner = owningTracker(record.fields, trackers).title();
     if (record.collection.name == trackerSettingCollection().name)
-        return EntryText::tr("%1 of “%2”").arg(settingKindTitle(record.fields), owner);
+        return EntryText::tr("%1 of “%2”")
+            .arg(settingKindTitle(record.fields, owningTracker(record.fields, trackers)), owner);
     if (record.collection.name == recurrenceCollection().name)
         return EntryText::tr("%1 of “%2”").arg(EntryText::tr("Recurring entry"), owner);
     if (record.fields.contains(u"profile"_s))

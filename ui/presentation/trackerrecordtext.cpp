@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/figures/periodtext.h"
 #include "models/figures/targettext.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
@@ -124,6 +125,15 @@ TrackerField fieldAccepting(const TrackerField &field, const std::optional<Quant
     if (!value || field.accepts(value->unit))
         return field;
     return {.key = field.key, .unit = value->unit, .minimum = field.minimum, .maximum = field.maximum};
+}
+
+SettingText subjectSettingText(const Fields &setting, const Tracker &tracker, const QLocale &locale)
+{
+    const std::optional<SubjectSetting> own = toSubjectSetting(setting);
+    SettingText text = own ? subjectOf(tracker).settingText(*own, tracker, locale) : SettingText();
+    if (own && own->key.isEmpty() && own->from.isValid())
+        text.value = commaSeparated({text.value, periodText({{own->from, {}}}, locale)});
+    return text;
 }
 
 /// Describes the only setting of \p tracker, which has one field and one calculated field.
@@ -299,8 +309,10 @@ QString definitionText(const Fields &record, const QString &key, const QString &
     return texts.value(property, formatFieldValue(stored.value(property), locale));
 }
 
-QString settingKindTitle(const Fields &setting)
+QString settingKindTitle(const Fields &setting, const Tracker &tracker)
 {
+    if (const QString title = subjectSettingText(setting, tracker, {}).title; !title.isEmpty())
+        return title;
     if (const QString label = settingLabel(setting); !label.isEmpty())
         return TrackerRecord::tr("Budget for “%1”").arg(label);
     const QMap<QString, QString> titles{{settingkind::target, TrackerRecord::tr("Target")},
@@ -318,6 +330,8 @@ QString trackerSettingText(const Fields &setting, const Tracker &tracker, const 
     if (setting.get<QString>(u"kind"_s) == settingkind::skippedDay)
         return TrackerRecord::tr("%1: %2").arg(locale.toString(from, dateFormat(locale)),
                                                yesOrNoText(setting.contains(u"value"_s)));
+    if (const SettingText text = subjectSettingText(setting, tracker, locale); !text.title.isEmpty())
+        return text.value;
 
     // Decode the setting into a tracker that has no others. Its field may not have arrived yet.
     const auto key = setting.get<QString>(u"field"_s);

@@ -32,7 +32,7 @@ QString definitionText(const Fields &record, const QString &key, const QString &
                        const QLocale &locale);
 
 /// Names the kind of \p setting of trackerSettingCollection(), such as "Price".
-QString settingKindTitle(const Fields &setting);
+QString settingKindTitle(const Fields &setting, const Tracker &tracker);
 /// Describes the value and the start of \p setting, which belongs to \p tracker.
 QString trackerSettingText(const Fields &setting, const Tracker &tracker, const QLocale &locale);
 /// Describes the field `terms`, `until` or `skipped` of \p rule, which belongs to \p tracker.

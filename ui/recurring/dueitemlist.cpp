@@ -3,6 +3,8 @@
 #include "models/calendar/datetimeformat.h"
 #include "models/figures/periodtext.h"
 #include "models/items/entrycolumns.h"
+#include "models/subjects/medication/dosetext.h"
+#include "models/subjects/medication/medication.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
@@ -33,6 +35,7 @@ DueItemList::DueItemList(const Clock &clock, const AccountState &state, QWidget 
 
     connect(&state, &AccountState::dueItemsChanged, this, &DueItemList::updateRows);
     connect(&state, &AccountState::dueRemindersChanged, this, &DueItemList::updateRows);
+    connect(&state, &AccountState::summariesChanged, this, &DueItemList::updateRows);
     hide();
 }
 
@@ -50,6 +53,10 @@ QString DueItemList::reminderText(const DueReminder &reminder, const Tracker &tr
     if (reminder.time.day != today)
         //: A day and a time
         due = tr("Due since %1, %2").arg(entryAgeText(reminder.time.day, today, locale), time);
+    if (reminder.extraEntry)
+        //: %1 is a text such as "Due at 20:00", and %2 a text such as "today, 13:00".
+        return tr("%1 · An extra dose is recorded for %2. Was it this dose?")
+            .arg(due, doseEntryText(*reminder.extraEntry, today, locale));
     if (!reminder.lastEntry)
         return tr("%1 · no entry yet").arg(due);
     return entryStyleOf(tracker).lastEntryText.arg(due, entryAgeText(*reminder.lastEntry, today, locale));
@@ -74,6 +81,10 @@ void DueItemList::updateRows()
     QList<Row> rows;
     for (const DueReminder &reminder : std::as_const(reminders))
         rows += reminderRow(reminder, today);
+    for (const Tracker &tracker : m_state.trackers().listed()) {
+        if (shows(tracker.id))
+            rows += doseRows(tracker);
+    }
     for (const DueItem &item : items.mid(0, maxItemRows))
         rows += itemRow(item, today);
     if (items.size() > 1)
@@ -114,11 +125,44 @@ void DueItemList::updateRows()
 DueItemList::Row DueItemList::reminderRow(const DueReminder &reminder, QDate today)
 {
     const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
-    return {tracker,
+    Row row{tracker,
             reminderText(reminder, tracker, today, locale()),
             {{"reminderDoneButton", tr("Done"), [this, reminder] { Q_EMIT reminderDone(reminder); }},
              {"reminderLaterButton", tr("Later"), [this, reminder] { Q_EMIT reminderPostponed(reminder); }},
              {"reminderSkipButton", tr("Skip"), [this, reminder] { Q_EMIT reminderSkipped(reminder); }}}};
+    const DoseTime when{reminder.time.day, reminder.time.time};
+    if (traitsOf(tracker).hasPortions)
+        row.buttons.last().handler = doseHandler({DoseCommand::Skip, tracker.id, when});
+    if (reminder.extraEntry) {
+        row.buttons.first().text = tr("Taken Now");
+        row.buttons.prepend({"assignDoseButton", tr("It Was This Dose"),
+                             doseHandler({DoseCommand::Assign, tracker.id, when, reminder.extraEntry})});
+    }
+    return row;
+}
+
+std::function<void()> DueItemList::doseHandler(const DoseCommand &command)
+{
+    return [this, command] { Q_EMIT doseCommandChosen(command); };
+}
+
+QList<DueItemList::Row> DueItemList::doseRows(const Tracker &tracker)
+{
+    QList<Row> rows;
+    const auto summary = m_state.summaries().constFind(tracker.id);
+    if (summary == m_state.summaries().cend())
+        return rows;
+    for (const auto &[text, duplicate] : doseNoticesOf(tracker, *summary, locale())) {
+        QList<BannerButton> buttons{
+            {"refillButton", tr("Refill…"), [this, id = tracker.id] { Q_EMIT refillRequested(id); }}};
+        if (duplicate)
+            buttons = {{"oneDoseButton", tr("One Dose"),
+                        doseHandler({DoseCommand::Remove, tracker.id, {}, duplicate->at})},
+                       {"twoDosesButton", tr("Two Doses"),
+                        doseHandler({DoseCommand::Confirm, tracker.id, {}, duplicate->at})}};
+        rows.append({tracker, text, buttons});
+    }
+    return rows;
 }
 
 DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/subjects/medication/dosecommand.h"
 #include "ui/actions/destination.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/widgets/banner.h"
@@ -8,8 +9,8 @@
 
 namespace daybook {
 
-/// Lists the due reminders and recurring entries, each with its own buttons. It is hidden while nothing is
-/// due.
+/// Lists the due reminders, the notices of medications and the due recurring entries, each with its own
+/// buttons. It is hidden while nothing is due.
 class DueItemList final : public QWidget
 {
     Q_OBJECT
@@ -34,6 +35,8 @@ Q_SIGNALS:
     void reminderDone(const daybook::DueReminder &reminder);
     void reminderPostponed(const daybook::DueReminder &reminder);
     void reminderSkipped(const daybook::DueReminder &reminder);
+    void doseCommandChosen(const daybook::DoseCommand &command);
+    void refillRequested(const daybook::RecordId &trackerId);
     void emptied(); ///< Emitted if the last row is removed while it has the focus.
 
 protected:
@@ -50,6 +53,8 @@ private:
     bool shows(const RecordId &trackerId) const;
     void updateRows();
     Row reminderRow(const DueReminder &reminder, QDate today);
+    std::function<void()> doseHandler(const DoseCommand &command);
+    QList<Row> doseRows(const Tracker &tracker);
     Row itemRow(const DueItem &item, QDate today);
     Row allItemsRow(const QList<DueItem> &items);
     QWidget *createRow(const Row &row);

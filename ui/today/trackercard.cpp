@@ -225,7 +225,8 @@ void TrackerCard::updateInput()
     if (m_tracker.defaultValue && text().isEmpty() && !m_style.addDefaultText.isEmpty())
         m_addButton->setText(m_style.addDefaultText);
     else if (m_tracker.defaultValue && text().isEmpty())
-        m_addButton->setText(tr("Add %1").arg(formatQuantity(primary, *m_tracker.defaultValue, locale())));
+        m_addButton->setText(
+            tr("Add %1").arg(formatQuantity(primary, *defaultValueOn(m_tracker, m_summary.today), locale())));
     else
         m_addButton->setText(tr("Add"));
     m_addButton->setAccessibleDescription(m_tracker.title());
@@ -292,7 +293,8 @@ void TrackerCard::submit()
     if (traitsOf(m_tracker).isMainlyNote && !text().isEmpty())
         texts[u"note"_s] = text();
     else if (addsDefault)
-        fields.setValue(m_tracker.visibleFields().constFirst().key, m_tracker.defaultValue);
+        fields.setValue(m_tracker.visibleFields().constFirst().key,
+                        defaultValueOn(m_tracker, m_summary.today));
     else if (!parseValues(m_typedFor, valuesText(), fields, locale()))
         return explainInvalidInput();
     const auto entry = validateTexts(fields, texts, locale());

@@ -1,12 +1,14 @@
 #include "app/controllers/entries/daycontroller.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/subjects/medication/store/doseeditor.h"
 #include "sync/internal/textsearch.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/editor/trackerdialog.h"
 #include "ui/entries/daygriddialog.h"
 #include "ui/pages/entrypage.h"
 #include "ui/subjects/habit/habitcalendar.h"
+#include "ui/subjects/medication/dosetable.h"
 
 #include <QAction>
 
@@ -24,8 +26,9 @@ DayController::DayController(const ControllerContext &context) : m_context(conte
             [this](const RecordId &id, QDate day, bool isChecked) {
                 setChecked(m_context.state.trackers().forId(id), day, isChecked);
             });
-    connect(&context.pages, &PageArea::doseRequested, this,
-            [this](const RecordId &id) { check(m_context.state.trackers().forId(id), today(), {}); });
+    connect(&context.pages, &PageArea::doseCommandChosen, this, &DayController::changeDose);
+    connect(&context.pages.entryPage().chart().doses(), &DoseTable::commandChosen, this,
+            &DayController::changeDose);
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
 }
 
@@ -74,6 +77,18 @@ void DayController::openGrid()
 QDate DayController::today() const
 {
     return m_context.state.calendar().dayOf(withLocalOffset(m_context.store.handle().clock->now()));
+}
+
+void DayController::changeDose(const DoseCommand &command)
+{
+    const Result<QString> text = DoseEditor(m_context.store).apply(command, QLocale());
+    if (!text && text.error().kind == ErrorKind::InvalidArgument)
+        return m_context.message.showWarning(text.error().detail);
+    if (!text)
+        return void(m_context.edits.reportIfFailed(text.error()));
+    //: A tracker, and a sentence about one of its doses
+    m_context.message.showUndoable(
+        tr("%1: %2").arg(m_context.state.trackers().forId(command.trackerId).title(), *text));
 }
 
 void DayController::setChecked(const Tracker &tracker, QDate day, bool isChecked,

@@ -8,8 +8,8 @@ namespace daybook {
 
 class DayGridDialog;
 
-/// Carries out the commands for whole days: the grid of past days, and checking and
-/// skipping a day of a habit. Lives on the GUI thread.
+/// Carries out the commands for whole days: the grid of past days, checking and
+/// skipping a day of a habit, and the doses of a day. Lives on the GUI thread.
 class DayController final : public QObject
 {
     Q_OBJECT
@@ -23,6 +23,7 @@ public:
 private:
     Result<QList<Entry>> entriesIn(const Tracker &tracker, const DateRange &days, int limit) const;
     void openGrid();
+    void changeDose(const DoseCommand &command);
     void setChecked(const Tracker &tracker, QDate day, bool isChecked,
                     const std::optional<QString> &label = {});
     void check(const Tracker &tracker, QDate day, const QString &label);

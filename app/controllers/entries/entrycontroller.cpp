@@ -145,18 +145,37 @@ void EntryController::addFromForm(const CheckedEntry &entry)
     m_context.message.clear();
     m_context.window.undoKeys().routeToWindow();
     page.showPeriodOf({entry.fields()});
-    if (!page.finishAdding(*id))
+    const bool isShown = page.finishAdding(*id);
+    if (!confirmEffect(entry, *id) && !isShown)
         m_context.message.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
 void EntryController::addFromToday(const CheckedEntry &entry)
 {
     TodayPage &page = *m_context.pages.todayPage();
-    if (!m_context.edits.reportIfFailed(m_context.store.addEntry(entry), page))
+    const auto id = m_context.store.addEntry(entry);
+    if (!m_context.edits.reportIfFailed(id, page))
         return;
     page.entryAdded();
-    m_context.message.showUndoable(
-        tr("Added an entry to %1.").arg(m_context.state.trackers().forId(entry.fields().trackerId).title()));
+    if (!confirmEffect(entry, *id))
+        m_context.message.showUndoable(addedText(entry));
+}
+
+QString EntryController::addedText(const CheckedEntry &entry) const
+{
+    return tr("Added an entry to %1.")
+        .arg(m_context.state.trackers().forId(entry.fields().trackerId).title());
+}
+
+/// Shows the confirmation() of the subject for \p entry, which has been stored as \p id. Returns false if it
+/// has none.
+bool EntryController::confirmEffect(const CheckedEntry &entry, const RecordId &id)
+{
+    const Tracker tracker = m_context.state.trackers().forId(entry.fields().trackerId);
+    const QString effect = m_context.store.confirmation(tracker, id, QLocale());
+    if (!effect.isEmpty())
+        m_context.message.showUndoable(addedText(entry) + u' ' + effect);
+    return !effect.isEmpty();
 }
 
 void EntryController::saveRowEdit(const EntryFields &draft)

@@ -37,6 +37,8 @@ private:
 
     void addFromForm(const CheckedEntry &entry);
     void addFromToday(const CheckedEntry &entry);
+    QString addedText(const CheckedEntry &entry) const;
+    bool confirmEffect(const CheckedEntry &entry, const RecordId &id);
     void openEditor(const Entry &entry);
     void openEditorWithTrackers(const Entry &entry, const TrackerList &trackers);
     void saveRowEdit(const EntryFields &draft);

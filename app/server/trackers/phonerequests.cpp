@@ -107,8 +107,8 @@ std::pair<QString, QString> inputFor(const TrackerField &field)
     return {u"number"_s, field.displayUnit()};
 }
 
-/// Returns the value that one tap adds to \p tracker, if any.
-std::optional<PhoneValue> oneTapValue(const Tracker &tracker)
+/// Returns the value that one tap adds to \p tracker \p today, if any.
+std::optional<PhoneValue> oneTapValue(const Tracker &tracker, QDate today)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
     if (std::ranges::count(fields, FieldType::CheckMark, &TrackerField::type) > 1) // The user must choose.
@@ -118,7 +118,7 @@ std::optional<PhoneValue> oneTapValue(const Tracker &tracker)
         return PhoneValue{field.key, field.displayed(*Decimal::fromThousandths(1000)), scaleOf(field)};
     if (!tracker.defaultValue || tracker.fields.first().isHidden)
         return std::nullopt;
-    const Result<Quantity> value = checkValue(field, *tracker.defaultValue);
+    const Result<Quantity> value = checkValue(field, *defaultValueOn(tracker, today));
     return value ? std::optional(PhoneValue{field.key, *value, scaleOf(field)}) : std::nullopt;
 }
 
@@ -188,7 +188,7 @@ QByteArray encodeField(const Tracker &tracker, const TrackerField &field)
     return writer.object();
 }
 
-QByteArray encodeDefinition(const Tracker &tracker)
+QByteArray encodeDefinition(const Tracker &tracker, QDate today)
 {
     QList<QByteArray> fields;
     const QList<TrackerField> visibleFields = tracker.visibleFields();
@@ -207,7 +207,7 @@ QByteArray encodeDefinition(const Tracker &tracker)
                        jsonArray({jsonString(visibleFields[0].key), jsonString(visibleFields[1].key)}));
     if (const auto key = pairedIncomeKey(tracker))
         writer.text("pairedIncome", *key);
-    if (const auto value = oneTapValue(tracker))
+    if (const auto value = oneTapValue(tracker, today))
         writer.rawJson("oneTapValue", encodePhoneValue(*value));
     return writer.object();
 }
@@ -297,7 +297,7 @@ struct PhoneView
 {
     GrantedTrackers granted;
     QList<Tracker> shownTrackers;
-    int dayStartHour = 0;
+    AccountSettings settings;
 };
 
 Decoded<PhoneView> readPhoneView(const DraftContext &context)
@@ -313,7 +313,7 @@ Decoded<PhoneView> readPhoneView(const DraftContext &context)
     shown.removeIf([&granted](const Tracker &tracker) {
         return !isAvailableOnPhone(tracker) || !granted.contains(tracker);
     });
-    return PhoneView{granted, shown, AccountSettings::from(*settings).dayStartHour};
+    return PhoneView{granted, shown, AccountSettings::from(*settings)};
 }
 
 bool canRead(const DraftContext &context) { return !context.grants || context.grants->contains(readGrant); }
@@ -348,13 +348,13 @@ QByteArray encodeOverview(const DraftContext &context, const PhoneView &view, co
     constexpr qsizetype maxEntriesOfDay = 50;
     constexpr qsizetype maxLabels = 30;
     const QList<RecentEntry> recents =
-        recentEntries(context, view.granted.trackers(), tracker, day, view.dayStartHour);
+        recentEntries(context, view.granted.trackers(), tracker, day, view.settings.dayStartHour);
     QList<Entry> entries;
     QList<QByteArray> entriesOfDay;
     QList<QByteArray> labels;
     for (const RecentEntry &recent : recents) {
         const Entry &entry = entries.emplaceBack(recent.entry);
-        if (entry.fields.recordedAt.day(view.dayStartHour) == day)
+        if (entry.fields.recordedAt.day(view.settings.dayStartHour) == day)
             entriesOfDay += encodeReadableEntry(tracker, recent);
         if (const QByteArray label = jsonString(entry.fields.label);
             !entry.fields.label.isEmpty() && !labels.contains(label))
@@ -389,11 +389,11 @@ Decoded<QByteArray> listPhoneDefinitions(const DraftContext &context, const QUrl
     TRY_ASSIGN(const PhoneView view, readPhoneView(context));
     QList<QByteArray> definitions;
     for (const Tracker &tracker : view.shownTrackers)
-        definitions += encodeDefinition(tracker);
+        definitions += encodeDefinition(tracker, Calendar(view.settings).dayAt(context.now));
     return JsonWriter()
         .rawJson("trackers", jsonArray(definitions))
         .boolean("canRead", canRead(context))
-        .number("dayStartHour", qint64(view.dayStartHour))
+        .number("dayStartHour", qint64(view.settings.dayStartHour))
         .object();
 }
 

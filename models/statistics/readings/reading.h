@@ -56,6 +56,7 @@ struct Reading
     QList<ImpossibleValue> impossible = {};       ///< these values are empty in `values`
     /// True if a calculated value has no result, although the entry has some of its inputs.
     bool isIncomplete = false;
+    bool isConfirmed = false; ///< set only by ReadingSource::readings()
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
     /// Returns true if the entry has a value that `values` lacks.

@@ -54,7 +54,7 @@ public:
                     .apply = setDays,
                     .title = tr("Days"),
                     .answer = daysText(setup),
-                    .isSchedule = true};
+                    .otherSchedules = timesPerWeekChoices(setup)};
         return {setup.nameQuestion(), goal, setup.reminderQuestion()};
     }
 
@@ -68,6 +68,12 @@ public:
                 .hasTarget = false,
                 .recordsLapses = isAvoided,
                 .done = isAvoided ? EntryStyle::Done::Skip : EntryStyle::Done::CheckDay};
+    }
+
+    void dateSettings(Tracker &tracker, QDate today) const override
+    {
+        if (isHabitToAvoid(tracker) && tracker.startDay.isNull() && !tracker.stored.latestEntryAt)
+            tracker.startDay = today;
     }
 
     Result<void> addStatistics(TrackerStatistics &statistics, ReadingSource &source) const override
@@ -97,6 +103,10 @@ public:
         const DateRange week = Period::lastDays(7, summary.today).range;
         TRY_ASSIGN(const HabitDays days, readHabitDays(source, tracker, calendar, week, summary.history));
         summary.details = QVariant::fromValue(days);
+        for (const auto &[day, habitDay] : days.asKeyValueRange()) {
+            if (!habitDay.isChecked)
+                summary.uncheckedDays += day;
+        }
         if (isHabitToAvoid(tracker)) {
             TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, summary.history));
         }
@@ -125,6 +135,21 @@ private:
         if (setup.original.targetPeriod != PeriodUnit::Week)
             return setup.original.targetDays.toString();
         return timesPerWeekAnswer(setup.first.lowerLimit().value_or(Rational(1)).toString(0).toInt());
+    }
+
+    /// Returns the times per week in the answer \p text, such as `3/week`, or 0 if it is a schedule.
+    static int timesPerWeekIn(const QString &text)
+    {
+        return text.endsWith(u"/week") ? text.section(u'/', 0, 0).toInt() : 0;
+    }
+    static QString timesPerWeekAnswer(int times) { return u"%1/week"_s.arg(times); }
+
+    static QList<ScheduleChoice> timesPerWeekChoices(const SetupEditor &setup)
+    {
+        QList<ScheduleChoice> choices;
+        for (int times = 1; times <= std::max(timesPerWeekIn(daysText(setup)), 6); ++times)
+            choices.append({tr("%n time(s) a week", nullptr, times), timesPerWeekAnswer(times)});
+        return choices;
     }
 
     static Problem setDays(SetupEditor &setup)

@@ -1,22 +1,39 @@
 #pragma once
 
-#include "models/statistics/statistics.h"
+#include "models/statistics/summary.h"
+#include "models/subjects/medication/stock.h"
 
 namespace daybook {
 
-/// The doses of a medication on the last days of a period, up to today.
-struct Doses
+/// The state of a medication, in TrackerStatistics::details and TrackerSummary::details.
+struct MedicationState
 {
-    static constexpr int maxDays = 93;
+    static constexpr int maxDays = 3660;
 
-    DateRange days = {};
-    Settlement settlement = {};
-    std::optional<EntryTime> last = {}; ///< up to the end of `days`, however long ago
+    /// For statistics, the last maxDays of the period up to today. For a summary, the days around today that
+    /// contain the previous and the next dose.
+    Doses doses = {};
+    std::optional<EntryTime> lastDose = {}; ///< up to the end of the period, however long ago
+    std::optional<ScheduledDose> next = {}; ///< the first dose after today
+    std::optional<Stock> stock = {};        ///< of today
 
-    bool operator==(const Doses &) const = default;
+    bool operator==(const MedicationState &) const = default;
 };
 
-/// Returns no value unless \p statistics belongs to a medication.
-std::optional<Doses> dosesOf(const TrackerStatistics &statistics);
+/// A question or a warning about a medication, which Today lists with the due items.
+struct DoseNotice
+{
+    QString text; ///< translated
+    /// The recent extra dose that may repeat a taken dose, because no user has seen both. It is empty for the
+    /// warning about a low stock.
+    std::optional<Dose> duplicate = {};
+};
+
+/// Returns the notices for \p tracker. The list is empty for other subjects.
+QList<DoseNotice> doseNoticesOf(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale);
+
+/// These functions return no value for other subjects.
+std::optional<MedicationState> medicationStateOf(const TrackerStatistics &statistics);
+std::optional<MedicationState> medicationStateOf(const TrackerSummary &summary);
 
 } // namespace daybook

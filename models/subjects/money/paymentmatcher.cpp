@@ -223,7 +223,7 @@ std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryF
             return UnusualValue{.reason = UnusualValue::Reason::SamePayment,
                                 .field = *tracker.spendingField(),
                                 .adjacentValue = {payment->amount, payment->currency},
-                                .adjacentDate = other.fields.recordedAt.date()};
+                                .adjacentTime = other.fields.recordedAt.date()};
     }
     return {};
 }
@@ -237,7 +237,7 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
             repeated.insert(copy.id, {.reason = UnusualValue::Reason::SamePayment,
                                       .field = *tracker.spendingField(),
                                       .adjacentValue = {payment->amount, payment->currency},
-                                      .adjacentDate = kept.fields.recordedAt.date()});
+                                      .adjacentTime = kept.fields.recordedAt.date()});
     };
     QList<Entry> rows;
     QList<Entry> recurring;

@@ -1,5 +1,6 @@
 #include "models/tracker/editing/trackermerge.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
@@ -56,6 +57,7 @@ public:
     }
 
     void mergeField(const TrackerField &from);
+    void mergeSubjectSettings();
     void mergeProperties();
     void mergeFormulas();
     void mergeRules();
@@ -108,6 +110,7 @@ private:
     MergeAnswers m_answers;
     QLocale m_locale;
     TrackerMerge m_result;
+    bool m_hasMergedReminder = false; ///< it follows from the subject's settings, like the default value
 };
 
 MergeAnswer SettingMerger::ask(const MergeQuestion &question)
@@ -217,9 +220,51 @@ void SettingMerger::mergeField(const TrackerField &from)
     m_result.target.applyTargetHistories();
 }
 
+void SettingMerger::mergeSubjectSettings()
+{
+    const Tracker &source = m_mapping.source;
+    Tracker &target = m_result.target;
+    const auto textOf = [&](const SubjectSetting &setting) {
+        return subjectOf(source).settingText(setting, source, m_locale);
+    };
+    QMap<QString, QList<SubjectSetting>> own;
+    QMap<QString, QList<SubjectSetting>> others;
+    for (const SubjectSetting &setting : std::exchange(target.subjectSettings, {})) {
+        if (setting.key.isEmpty())
+            insertSetting(own[setting.kind], setting);
+        else
+            target.subjectSettings += setting;
+    }
+    for (const SubjectSetting &setting : source.subjectSettings) {
+        if (setting.key.isEmpty())
+            insertSetting(others[setting.kind], setting);
+        else if (std::ranges::none_of(target.subjectSettings,
+                                      std::bind_front(&SubjectSetting::isSameSetting, setting)))
+            target.subjectSettings += setting;
+    }
+
+    for (const auto &[kind, history] : others.asKeyValueRange()) {
+        // A reminder of the target that no settings explain needs its own question.
+        m_hasMergedReminder = !source.reminderMark.isEmpty() && (own.contains(kind) || !target.reminder);
+        mergeHistory(kind, textOf(history.last()).title, own[kind], history,
+                     [&](const SubjectSetting &setting) { return textOf(setting).value; });
+        if (m_hasMergedReminder && own[kind].last() == history.last()) {
+            target.reminder = source.reminder;
+            target.defaultValue = source.defaultValue;
+            target.reminderMark = source.reminderMark;
+        }
+    }
+    for (const QList<SubjectSetting> &history : std::as_const(own))
+        target.subjectSettings += history;
+}
+
 void SettingMerger::mergeProperties()
 {
-    const Tracker source = decodeTracker({trackerCollection(), {}, uncopiedProperties(m_mapping.source)});
+    Tracker source = decodeTracker({trackerCollection(), {}, uncopiedProperties(m_mapping.source)});
+    if (m_hasMergedReminder) {
+        source.reminder.reset();
+        source.defaultValue.reset();
+    }
     Tracker &target = m_result.target;
     target.skippedDays += m_mapping.source.skippedDays;
     std::optional<Reminder> sourceReminder = source.reminder;
@@ -352,6 +397,7 @@ TrackerMerge TrackerMerge::of(const TrackerMapping &mapping, const MergeAnswers 
     SettingMerger merger(mapping.completed(), answers, locale);
     for (const TrackerField &field : mapping.source.fields)
         merger.mergeField(field);
+    merger.mergeSubjectSettings();
     merger.mergeProperties();
     merger.mergeFormulas();
     merger.mergeRules();

@@ -35,6 +35,15 @@ Result<void> correctTargets(const UnitCorrection &correction, Tracker &tracker, 
         values += &tracker.defaultValue;
     for (std::optional<Quantity> *value : std::as_const(values))
         TRY(correctValue(correction, field, *value));
+    for (SubjectSetting &setting : tracker.subjectSettings) { // Their quantities belong to the first field.
+        for (const QStringList names = setting.value.names(); const QString &name : names) {
+            std::optional<Quantity> value = decodeQuantity(setting.value.value(name));
+            if (!value || field.key != tracker.fields.constFirst().key)
+                continue;
+            TRY(correctValue(correction, field, value));
+            setting.value.set(name, encodeQuantity(value));
+        }
+    }
     for (Recurrence &rule : tracker.recurrences) {
         for (Recurrence::Term &term : rule.terms)
             TRY(correction.applyTo(term.entry, field));

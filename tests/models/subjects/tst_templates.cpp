@@ -94,7 +94,7 @@ private:
     QString answer(const QString &text)
     {
         SetupAnswers answers;
-        const QList<SetupQuestion> questions = setupQuestions(tracker(), irish);
+        const QList<SetupQuestion> questions = setupQuestions(tracker(), irish, today());
         for (qsizetype i = 0; QString part : text.split(u';')) {
             const QString item = questions.at(i++).item;
             if (part.endsWith(u'!')) {
@@ -105,7 +105,7 @@ private:
             if (part != u"_")
                 answers.texts[item] = part;
         }
-        const SetupResult result = applySetup(tracker(), answers, calendar(), today(), irish);
+        const SetupResult result = applySetup(tracker(), answers, calendar(), today(), irish, now());
         if (result.problem)
             return QStringList{u"impossible"_s, u"unlikely"_s, u"past"_s}.at(result.problem->kind);
         unwrap(store().saveTracker(result.tracker, result.targetStart));
@@ -141,20 +141,20 @@ private:
                 {timeOf(command.section(u".."_s, 0, 0)).date(), timeOf(command.section(u".."_s, 1)).date()}};
         const TrackerStatistics statistics =
             unwrap(readings.statistics({m_id, period, {}, leadingKeyOf(tracker())}, now()));
-        return command == u"doses" ? dosesText(dosesOf(statistics).value().settlement)
+        return command == u"doses" ? dosesText(medicationStateOf(statistics).value().doses)
                                    : figuresText(statistics, text.split(u' ').mid(1));
     }
 
-    static QString dosesText(const Settlement &doses)
+    static QString dosesText(const Doses &doses)
     {
         QStringList parts;
-        for (const ReminderTime &time : doses.times) {
-            if (time.settledBy)
-                parts += time.day.toString(u"dd/"_s) + time.time.toString(u"HH="_s) +
-                         time.settledBy->toString().mid(8, 8);
+        for (const ScheduledDose &dose : doses.scheduled) {
+            if (dose.taken)
+                parts += dose.when.day.toString(u"dd/"_s) + dose.when.time.toString(u"HH="_s) +
+                         dose.taken->at.toString().mid(8, 8);
         }
-        for (const EntryTime &dose : doses.others)
-            parts += dose.toString().mid(8, 8);
+        for (const OtherDose &other : doses.others)
+            parts += other.dose.at.toString().mid(8, 8);
         return parts.join(u' ');
     }
 
@@ -219,8 +219,8 @@ private Q_SLOTS:
     void skippingAllQuestionsChangesNothing()
     {
         for (const TrackerTemplate &item : trackerTemplates(irish)) {
-            const QList<SetupQuestion> questions = setupQuestions(item.tracker, irish);
-            QVERIFY(questions.size() <= 3);
+            const QList<SetupQuestion> questions = setupQuestions(item.tracker, irish, QDate(2026, 3, 1));
+            QVERIFY(questions.size() <= (item.id == u"medication" ? 6 : 3));
             QCOMPARE(questions.isEmpty(), item.id == u"custom");
             QCOMPARE(traitsOf(item.tracker).name, declaredTraitsOf(item.tracker).name);
             SetupAnswers answers;

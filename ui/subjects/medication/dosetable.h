@@ -1,12 +1,16 @@
 #pragma once
 
 #include "models/statistics/statistics.h"
+#include "models/subjects/medication/dosecommand.h"
 
 #include <QTableWidget>
 
+class QMenu;
+
 namespace daybook {
 
-/// Shows the Doses of a medication with a row for each day, and each dose under the time that it settles.
+/// Shows the Doses of a medication with a row for each day, and each dose under the time that it settles. A
+/// click or Enter on a dose opens a menu with its corrections.
 class DoseTable final : public QTableWidget
 {
     Q_OBJECT
@@ -16,8 +20,20 @@ public:
 
     void setStatistics(const TrackerStatistics &statistics);
 
+Q_SIGNALS:
+    void commandChosen(const daybook::DoseCommand &command);
+
 private:
-    QString doseText(const EntryTime &dose, QDate day) const;
+    void fillRow(int row, const Doses &doses, const QList<QTime> &headingTimes);
+    void showMenu(const QTableWidgetItem *cell);
+    void addCommand(const QString &text, const DoseCommand &command);
+    void addScheduledCommands(const ScheduledDose &dose);
+    void addAssignments(const Dose &dose);
+
+    RecordId m_trackerId;
+    TrackerField m_field;
+    Doses m_doses;
+    QMenu *m_menu;
 };
 
 } // namespace daybook
