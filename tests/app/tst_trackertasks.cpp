@@ -29,6 +29,7 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QListWidget>
+#include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTextBrowser>
 #include <QTreeWidget>
@@ -101,7 +102,7 @@ public:
         QVERIFY(window().findChild<EntryForm *>()->findChild<ValueInput *>()->isAncestorOf(focused));
     }
 
-    /// Replaces the answer to the question \p number, from 1 to 3, with \p keys.
+    /// Replaces the answer to the question \p number, which counts from 1, with \p keys.
     void answerQuestion(int number, const QString &keys) const
     {
         tabTo(qPrintable(u"setupAnswer%1"_s.arg(number)));
@@ -797,6 +798,35 @@ private Q_SLOTS:
                          .contains(" --background "),
                      starts);
         }
+    }
+
+    void dosesAreSettledInRemindersAndCorrectedInTable()
+    {
+        m_home->chooseTemplate(u"medication"_s);
+        m_home->answerQuestion(2, u"50 mg\t12:00 AM"_s);
+        m_home->answerQuestion(5, daysAgo(2).toString(u"M/d/yyyy") + u"\t5\n"_s);
+        m_home.emplace(m_folder->filePath(u"home"_s));
+        WAIT_COMPARE(m_home->window().state().dueReminders().size(), 1);
+        m_home->activate("reminderSkipButton");
+        WAIT_COMPARE(m_home->figures({u"dosesTaken"_s}), u"0 of 3 taken"_s);
+        WAIT_VERIFY(m_home->window().state().dueReminders().isEmpty());
+
+        auto *table = childNamed<QTableWidget>(m_home->window(), "doseTable");
+        QCOMPARE(table->item(0, 1)->text(), u"Skipped"_s);
+        QCOMPARE(table->item(1, 1)->text(), u"Not recorded"_s);
+        table->setFocus();
+        table->setCurrentCell(1, 1);
+        m_home->press(Qt::Key_Return);
+        m_home->chooseFromMenu([](const QAction *item) { return item->text() == u"Taken on Time"; });
+        WAIT_COMPARE(m_home->figures({u"dosesTaken"_s}), u"1 of 3 taken"_s);
+        const EntryFields dose = m_home->store().entries()->first().fields;
+        QCOMPARE(dose.recordedAt.date(), daysAgo(1).date());
+        QCOMPARE(dose.value(u"doses"_s), quantity("50", "mg"));
+
+        m_home->activate("refillButton"); // Five tablets last less than a week.
+        m_home->type(u"30\n"_s);
+        WAIT_COMPARE(m_home->figures({u"stock"_s}), u"30 × 50 mg"_s);
+        WAIT_VERIFY(visibleChildren<QLabel>(m_home->window(), "dueText").isEmpty());
     }
 
     void budgetHasIncomeAndRecurringRent()

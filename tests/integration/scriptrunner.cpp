@@ -64,11 +64,13 @@ bool ScriptRunner::runLine(const QString &line)
         return QDir(dataFolder()).removeRecursively() && QDir(m_second.dataFolder()).removeRecursively() &&
                replaceServer();
     if (line.startsWith(u"today is ")) {
-        const QDateTime noon(QDate::fromString(line.section(u' ', -1), Qt::ISODate), QTime(12, 0));
-        const std::chrono::seconds offset(QDateTime::currentDateTime().secsTo(noon));
+        const QDateTime now(QDate::fromString(line.section(u' ', 2, 2), Qt::ISODate),
+                            QTime::fromString(line.split(u' ').value(3, u"12:00"_s), Qt::ISODate));
+        // The extra seconds keep the minute, although the offset is rounded.
+        const std::chrono::seconds offset(QDateTime::currentDateTime().secsTo(now) + 2);
         m_system.client.setClockOffset(offset);
         m_second.setClockOffset(offset);
-        return noon.isValid();
+        return now.isValid();
     }
     static const QRegularExpression commandHead(u"^([AB]+)(?: exits (\\d+))?$"_s);
     const QRegularExpressionMatch match = commandHead.match(head);

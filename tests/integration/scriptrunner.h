@@ -17,7 +17,7 @@ namespace daybook {
 /// | `sync` | Syncs both devices without a conflict. |
 /// | `sign in B` | Signs in a device. |
 /// | `file NAME: TEXT` | Writes FOLDER/NAME. A vertical bar is a line break. |
-/// | `today is DATE` | Sets the clocks of both devices to the noon of that day. |
+/// | `today is DATE [HH:MM]` | Sets the clocks of both devices. The default is noon. |
 /// | `sensor TRACKER: NUMBER` | Posts a bare number. The sensor keeps the id of its first tracker. |
 /// | `lose the server` | Creates the account again in a new database, and signs in both devices. |
 /// | `lose all data` | Also removes the data folders of both devices. |
