@@ -25,7 +25,9 @@ SettingsController::SettingsController(const ControllerContext &context, BackupS
 
 void SettingsController::updateReminderOffer()
 {
-    const auto reminds = [](const Tracker &tracker) { return tracker.reminder && tracker.isActive(); };
+    const auto reminds = [](const Tracker &tracker) {
+        return (tracker.reminder || !tracker.reminderMark.isEmpty()) && tracker.isActive();
+    };
     const bool isOpen =
         !m_context.preferences.isReminderOfferAnswered() && !m_context.state.status().isTemporaryProfile;
     m_context.window.banners().setReminderOfferVisible(

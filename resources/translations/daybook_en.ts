@@ -22,6 +22,65 @@
     </message>
 </context>
 <context>
+    <name>DoseText</name>
+    <message numerus="yes">
+        <source>Every %n day(s)</source>
+        <translation>
+            <numerusform>Every %n day</numerusform>
+            <numerusform>Every %n days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation>
+            <numerusform>%Ln dose</numerusform>
+            <numerusform>%Ln doses</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln skipped</source>
+        <translation>
+            <numerusform>%Ln skipped</numerusform>
+            <numerusform>%Ln skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not recorded</source>
+        <translation>
+            <numerusform>%Ln not recorded</numerusform>
+            <numerusform>%Ln not recorded</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln extra</source>
+        <translation>
+            <numerusform>%Ln extra</numerusform>
+            <numerusform>%Ln extra</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln without a schedule</source>
+        <translation>
+            <numerusform>%Ln without a schedule</numerusform>
+            <numerusform>%Ln without a schedule</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>about %Ln day(s) left</source>
+        <translation>
+            <numerusform>about %Ln day left</numerusform>
+            <numerusform>about %Ln days left</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s) left</source>
+        <translation>
+            <numerusform>%Ln day left</numerusform>
+            <numerusform>%Ln days left</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EntryValidation</name>
     <message numerus="yes">
         <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
@@ -161,14 +220,17 @@
     </message>
 </context>
 <context>
-    <name>MedicationSubject</name>
+    <name>HabitSubject</name>
     <message numerus="yes">
-        <source>%Ln dose(s)</source>
+        <source>%n time(s) a week</source>
         <translation>
-            <numerusform>%Ln dose</numerusform>
-            <numerusform>%Ln doses</numerusform>
+            <numerusform>%n time a week</numerusform>
+            <numerusform>%n times a week</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>MedicationSubject</name>
     <message numerus="yes">
         <source>%1, %Ln extra</source>
         <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
@@ -823,16 +885,6 @@
         <translation>
             <numerusform>%Ln suspect value left out</numerusform>
             <numerusform>%Ln suspect values left out</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>daybook::SetupPanel</name>
-    <message numerus="yes">
-        <source>%n time(s) a week</source>
-        <translation>
-            <numerusform>%n time a week</numerusform>
-            <numerusform>%n times a week</numerusform>
         </translation>
     </message>
 </context>

@@ -748,6 +748,274 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>DoseEditor</name>
+    <message>
+        <source>No dose is scheduled for %1.</source>
+        <translation>%1에 예정된 복용이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The dose for %1 is skipped.</source>
+        <translation>%1 복용을 건너뛰었습니다.</translation>
+    </message>
+    <message>
+        <source>The dose for %1 is not recorded.</source>
+        <translation>%1 복용은 기록되지 않은 상태입니다.</translation>
+    </message>
+    <message>
+        <source>Its entry was removed.</source>
+        <translation>해당 기록을 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>This dose has changed in the meantime. Look at the doses again.</source>
+        <translation>그사이에 이 복용 기록이 바뀌었습니다. 복용 기록을 다시 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Both doses count.</source>
+        <translation>두 번 모두 복용으로 계산합니다.</translation>
+    </message>
+    <message>
+        <source>The dose of %1 was removed.</source>
+        <translation>%1 복용 기록을 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>The dose for %1 is already recorded (%2).</source>
+        <translation>%1 복용은 이미 기록되어 있습니다(%2).</translation>
+    </message>
+    <message>
+        <source>The schedule has no dose. Enter the dose in the schedule, or add an entry with its amount.</source>
+        <translation>일정에 복용량이 없습니다. 일정에 복용량을 입력하거나, 양을 적은 기록을 추가하세요.</translation>
+    </message>
+    <message>
+        <source>That time is too far from %1. Choose a nearer time.</source>
+        <translation>그 시각은 %1에서 너무 멉니다. 더 가까운 시각을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>That time is in the future. Record a dose after you have taken it.</source>
+        <translation>아직 오지 않은 시각입니다. 복용한 뒤에 기록하세요.</translation>
+    </message>
+    <message>
+        <source>Recorded the dose for %1.</source>
+        <translation>%1 복용을 기록했습니다.</translation>
+    </message>
+    <message>
+        <source>No dose of %1 is recorded near that time.</source>
+        <translation>그 시각 근처에 %1 복용 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The dose of %1 counts for %2.</source>
+        <translation>%1 복용을 %2 복용으로 계산합니다.</translation>
+    </message>
+    <message>
+        <source>The dose of %1 counts as an extra dose.</source>
+        <translation>%1 복용을 추가 복용으로 계산합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>DoseSetup</name>
+    <message>
+        <source>Dose times</source>
+        <translation>복용 시각</translation>
+    </message>
+    <message>
+        <source>Name of the drug</source>
+        <translation>약 이름</translation>
+    </message>
+    <message>
+        <source>Dose</source>
+        <translation>복용량</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>시작일</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>Tablets in stock now</source>
+        <translation>현재 남은 약 개수</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>선택 사항</translation>
+    </message>
+    <message>
+        <source>Count them, or type - to stop</source>
+        <translation>개수 입력, 그만 세려면 -</translation>
+    </message>
+    <message>
+        <source>One tablet has</source>
+        <translation>한 알의 함량</translation>
+    </message>
+    <message>
+        <source>How often</source>
+        <translation>복용 주기</translation>
+    </message>
+    <message>
+        <source>Every few days</source>
+        <translation>며칠마다</translation>
+    </message>
+    <message>
+        <source>As needed</source>
+        <translation>필요할 때</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
+        <translation>“%1”은(는) 복용량이 아닙니다. 50 mg, 2 방울처럼 숫자와 단위를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a date. Enter a date, such as %2.</source>
+        <translation>“%1”은(는) 날짜가 아닙니다. %2처럼 날짜를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Select at least one day, or an interval of up to %1 days.</source>
+        <translation>요일을 하나 이상 선택하거나 %1일 이하의 간격을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the time of day for the dose, such as %1.</source>
+        <translation>%1처럼 복용 시각을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number of tablets. Enter a number, such as 30.</source>
+        <translation>“%1”은(는) 약 개수가 아닙니다. 30처럼 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the number of tablets in stock.</source>
+        <translation>남은 약 개수를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the strength in the unit of the dose, %1.</source>
+        <translation>함량을 복용량의 단위(%1)로 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>DoseText</name>
+    <message>
+        <source>yesterday</source>
+        <translation>어제</translation>
+    </message>
+    <message>
+        <source>today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>tomorrow</source>
+        <translation>내일</translation>
+    </message>
+    <message>
+        <source>%1 as needed</source>
+        <extracomment>%1 is a dose, such as &quot;50 mg&quot;.</extracomment>
+        <translation>필요할 때 %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2 · %3</source>
+        <extracomment>A dose, its times and its days, such as &quot;50 mg at 08:00, 20:00 · Every day&quot;</extracomment>
+        <translation>%2에 %1 · %3</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>As needed</source>
+        <translation>필요할 때</translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n day(s)</source>
+        <translation>
+            <numerusform>%n일마다</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation>
+            <numerusform>%Ln회 복용</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 taken</source>
+        <translation>%2회 중 %1회 복용</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln skipped</source>
+        <translation>
+            <numerusform>%Ln회 건너뜀</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not recorded</source>
+        <translation>
+            <numerusform>%Ln회 기록 없음</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln extra</source>
+        <translation>
+            <numerusform>%Ln회 추가</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln without a schedule</source>
+        <translation>
+            <numerusform>%Ln회 일정 없음</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <extracomment>A day and a time, such as &quot;today, 20:00&quot;</extracomment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>This is the dose for %1.</source>
+        <translation>%1 복용분입니다.</translation>
+    </message>
+    <message>
+        <source>This is an extra dose.</source>
+        <translation>추가 복용입니다.</translation>
+    </message>
+    <message>
+        <source>This is an extra dose, because the dose for %1 is already taken or skipped.</source>
+        <translation>%1 복용분은 이미 복용했거나 건너뛰었으므로 추가 복용입니다.</translation>
+    </message>
+    <message>
+        <source>The dose for %1 is recorded twice (%2 and %3). Did you take one dose or two?</source>
+        <translation>%1 복용이 두 번 기록되어 있습니다(%2, %3). 한 번 복용했나요, 두 번 복용했나요?</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Not recorded</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>Not yet</source>
+        <translation>아직 없음</translation>
+    </message>
+    <message>
+        <source>none left</source>
+        <translation>남은 약 없음</translation>
+    </message>
+    <message numerus="yes">
+        <source>about %Ln day(s) left</source>
+        <translation>
+            <numerusform>약 %Ln일분 남음</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s) left</source>
+        <translation>
+            <numerusform>%Ln일분 남음</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EntryColumns</name>
     <message>
         <source>Sync</source>
@@ -2173,6 +2441,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>“%1” is not a date up to today. Enter a date, such as %2.</source>
         <translation>“%1”은(는) 오늘까지의 날짜가 아닙니다. %2처럼 날짜를 입력하세요.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n time(s) a week</source>
+        <translation>
+            <numerusform>주 %n회</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>
@@ -2464,14 +2738,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>복용량</translation>
     </message>
     <message>
-        <source>Name of the drug</source>
-        <translation>약 이름</translation>
-    </message>
-    <message>
-        <source>Dose times</source>
-        <translation>복용 시각</translation>
-    </message>
-    <message>
         <source>Add Dose</source>
         <translation>복용 추가</translation>
     </message>
@@ -2500,22 +2766,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>마지막 복용</translation>
     </message>
     <message>
-        <source>Doses</source>
-        <translation>복용 횟수</translation>
-    </message>
-    <message>
         <source>today</source>
         <translation>오늘</translation>
     </message>
     <message>
         <source>last dose %1</source>
         <translation>마지막 복용 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln dose(s)</source>
-        <translation>
-            <numerusform>%Ln회 복용</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -2529,8 +2785,52 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         </translation>
     </message>
     <message>
-        <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
-        <translation>“%1”은(는) 복용량이 아닙니다. 50 mg, 2 방울처럼 숫자와 단위를 입력하세요.</translation>
+        <source>Schedule</source>
+        <translation>복용 일정</translation>
+    </message>
+    <message>
+        <source>Stock</source>
+        <translation>남은 약</translation>
+    </message>
+    <message>
+        <source>Extra dose</source>
+        <translation>추가 복용</translation>
+    </message>
+    <message>
+        <source>Dose for %1</source>
+        <translation>%1 복용분</translation>
+    </message>
+    <message>
+        <source>Taken on %1</source>
+        <translation>%1에 복용함</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Next dose</source>
+        <translation>다음 복용</translation>
+    </message>
+    <message>
+        <source>next dose %1</source>
+        <translation>다음 복용 %1</translation>
+    </message>
+    <message>
+        <source>Not recorded</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>Not due</source>
+        <translation>복용일 아님</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>The stock is running low: %1 (%2).</source>
+        <translation>약이 얼마 남지 않았습니다: %1(%2).</translation>
     </message>
 </context>
 <context>
@@ -3387,6 +3687,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>This imported entry equals another one. Do both count?</source>
         <translation>가져온 이 기록과 똑같은 기록이 있습니다. 둘 다 집계할까요?</translation>
+    </message>
+    <message>
+        <source>%1 is not the usual dose, %2. Is it correct?</source>
+        <translation>%1은(는) 평소 복용량(%2)과 다릅니다. 맞나요?</translation>
+    </message>
+    <message>
+        <source>This dose is already recorded (%1). Did you take another one?</source>
+        <translation>이 복용은 이미 기록되어 있습니다(%1). 한 번 더 복용했나요?</translation>
     </message>
 </context>
 <context>
@@ -6803,6 +7111,11 @@ If you have moved the database, quit and put it back in this folder:
         <source>%1 was unchecked.</source>
         <translation>%1의 체크를 해제했습니다.</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A tracker, and a sentence about one of its doses</extracomment>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>daybook::DayGridDialog</name>
@@ -7042,12 +7355,46 @@ If you have moved the database, quit and put it back in this folder:
         <translation>그 밖의 복용</translation>
     </message>
     <message>
-        <source>No entry</source>
+        <source>Schedule</source>
+        <translation>복용 일정</translation>
+    </message>
+    <message>
+        <source>%1 (for %2)</source>
+        <extracomment>The state of a dose, such as &quot;Skipped&quot;, and the time for which it was scheduled</extracomment>
+        <translation>%1 (%2 복용분)</translation>
+    </message>
+    <message>
+        <source>%1 (extra)</source>
+        <translation>%1 (추가)</translation>
+    </message>
+    <message>
+        <source>Delete the Dose of %1</source>
+        <translation>%1 복용 기록 삭제</translation>
+    </message>
+    <message>
+        <source>Taken on Time</source>
+        <translation>제시간에 복용함</translation>
+    </message>
+    <message>
+        <source>Taken Now</source>
+        <translation>지금 복용함</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Not Recorded</source>
         <translation>기록 없음</translation>
     </message>
     <message>
-        <source>Not yet</source>
-        <translation>아직 없음</translation>
+        <source>Count as an Extra Dose</source>
+        <translation>추가 복용으로 계산</translation>
+    </message>
+    <message>
+        <source>Count %1 as the Dose for %2</source>
+        <extracomment>Two days with their times, such as &quot;today, 15:00&quot; and &quot;today, 20:00&quot;</extracomment>
+        <translation>%1 복용을 %2 복용분으로 계산</translation>
     </message>
 </context>
 <context>
@@ -7170,6 +7517,31 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>Skip All</source>
         <translation>모두 건너뛰기</translation>
+    </message>
+    <message>
+        <source>%1 · An extra dose is recorded for %2. Was it this dose?</source>
+        <extracomment>%1 is a text such as &quot;Due at 20:00&quot;, and %2 a text such as &quot;today, 13:00&quot;.</extracomment>
+        <translation>%1 · %2에 추가 복용이 기록되어 있습니다. 이번 복용분이었나요?</translation>
+    </message>
+    <message>
+        <source>Taken Now</source>
+        <translation>지금 복용함</translation>
+    </message>
+    <message>
+        <source>It Was This Dose</source>
+        <translation>이번 복용분임</translation>
+    </message>
+    <message>
+        <source>Refill…</source>
+        <translation>약 보충…</translation>
+    </message>
+    <message>
+        <source>One Dose</source>
+        <translation>한 번 복용</translation>
+    </message>
+    <message>
+        <source>Two Doses</source>
+        <translation>두 번 복용</translation>
     </message>
 </context>
 <context>
@@ -10107,12 +10479,6 @@ Last error: %2 %3</source>
         <source>On certain days</source>
         <translation>특정 요일</translation>
     </message>
-    <message numerus="yes">
-        <source>%n time(s) a week</source>
-        <translation>
-            <numerusform>일주일에 %n번</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Save Anyway</source>
         <translation>그대로 저장</translation>
@@ -10128,6 +10494,15 @@ Last error: %2 %3</source>
     <message>
         <source>Another tracker has this name. Choose a different name.</source>
         <translation>같은 이름의 트래커가 있습니다. 다른 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Number of days</source>
+        <translation>일수</translation>
+    </message>
+    <message>
+        <source>Every %1 days</source>
+        <extracomment>%1 is a number of at least 2.</extracomment>
+        <translation>%1일마다</translation>
     </message>
 </context>
 <context>

@@ -69,6 +69,14 @@ private Q_SLOTS:
             sync
             AB: dose list Pill => 02-02 08:00 ✓ 08:05 2026-02-02 20:00 ✓ Tue 00:30 2026-02-03 08:00 ✓ 08:00
             AB: dose list Pill => 02-04 09:00 Not recorded 2026-02-05 09:00 ✓ 09:00 5 of 6 taken, 1 not recorded$)x");
+        row("a dose for a dropped time settles no earlier day", R"x(
+            A: dose schedule Pill --dose 50mg --times 08:00
+            today is 2026-02-03 07:55
+            A: add Pill
+            A: dose schedule Pill --times 21:00
+            today is 2026-02-03 21:00
+            A: dose list Pill => 2026-02-02 08:00 Not recorded
+            A: today => An extra dose is recorded for today, 07:55)x");
         row("days before the first schedule have no open doses", R"x(
             A: add Pill --at "2026-01-25 08:00"
             A: dose schedule Pill --times 08:00
@@ -116,7 +124,7 @@ private Q_SLOTS:
             A: add Pill 25 => ^Recorded)x");
         row("an interval and a pause leave no reminder for Daybook 3.0", R"x(
             A: dose schedule Pill --times 08:00 --days mon,thu
-            A: tracker list --json => "days": \[ "mon", "thu" \]
+            A: tracker list --json => "days": \[ "monday", "thursday" \]
             A: dose schedule Pill --days 3d
             A: tracker list --json => "reminder": null
             today is 2026-02-09
@@ -135,7 +143,7 @@ private Q_SLOTS:
             A: dose schedule Pill --times 08:00
             A: tracker archive Pill
             today is 2026-02-06 09:00
-            A: tracker restore Pill
+            A: tracker unarchive Pill
             A: today => 1 item is due
             A: dose list Pill => DOSE 2026-02-02 08:00 Not recorded 2026-02-06 08:00 Not yet)x");
         row("the stock warns a week ahead", R"x(
@@ -161,7 +169,7 @@ private Q_SLOTS:
             A: tracker merge Pill New
             A: backup FOLDER/all.daybook
             lose all data
-            A: restore FOLDER/all.daybook
+            A: restore FOLDER/all.daybook --from-other-account
             sync
             AB: dose list New => 02-02 50 mg at 08:00.*02-04 100 mg at 08:00.*0 of 2 taken, 1 skipped, 1 not recorded$)x");
         row("stats has no empty parentheses", R"x(

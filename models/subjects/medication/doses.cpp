@@ -55,6 +55,26 @@ QList<ScheduledDose> scheduledTimes(const QList<DoseSchedule> &schedules, const 
     return doses;
 }
 
+/// If a change has postponed the next time, ends the dose before it where the previous schedule would have
+/// ended it. Otherwise a dose for the dropped time would settle an earlier day.
+void endDosesBeforeChanges(QList<ScheduledDose> &doses, const QList<DoseSchedule> &schedules,
+                           int dayStartHour)
+{
+    for (qsizetype i = 1; i < doses.size(); ++i) {
+        ScheduledDose &dose = doses[i - 1];
+        const DoseSchedule *schedule = settingOn(schedules, dose.when.day);
+        if (schedule == settingOn(schedules, doses[i].when.day))
+            continue;
+        const QList<ScheduledDose> unchanged =
+            scheduledTimes({*schedule}, {dose.when.day.addDays(1), doses[i].when.day}, dayStartHour);
+        if (!unchanged.isEmpty() && unchanged.first().at < doses[i].at) {
+            const Instant dropped = unchanged.first().at;
+            dose.end =
+                std::min(dose.end, dropped - std::min<Milliseconds>((dropped - dose.at) / 2, maxDoseLead));
+        }
+    }
+}
+
 std::span<ScheduledDose> timesOn(QList<ScheduledDose> &doses, QDate day)
 {
     return std::ranges::equal_range(doses, day, {}, [](const ScheduledDose &dose) { return dose.when.day; });
@@ -124,6 +144,7 @@ Doses Doses::assign(const Tracker &drug, const QList<Dose> &recorded, const Date
 {
     Doses doses{.today = today, .schedules = doseSchedulesOf(drug, today)};
     doses.scheduled = scheduledTimes(doses.schedules, neededDays(drug, days, today), dayStartHour);
+    endDosesBeforeChanges(doses.scheduled, doses.schedules, dayStartHour);
     QList<Dose> rest = applyCorrections(drug, doses.scheduled, recorded);
     QSet<QString> extras;
     for (const SubjectSetting &setting : drug.subjectSettings) {

@@ -237,6 +237,7 @@ public:
             const QList<ScheduledDose> earlier = state.doses.on({{}, summary.today}).scheduled;
             text.value =
                 !earlier.isEmpty() && !earlier.last().isSettled() ? tr("Not recorded") : tr("Not due");
+            text.when.clear();
             if (schedule && schedule->isPaused())
                 text.line = text.value = doseDaysText(*schedule, locale);
         }
