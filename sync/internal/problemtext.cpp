@@ -106,6 +106,10 @@ constexpr std::array problemTextRows = {
                    QT_TRANSLATE_NOOP("ProblemText", "another device made a different change"), resolveAdvice},
     ProblemTextRow{"PAYLOAD_TOO_LARGE", QT_TRANSLATE_NOOP("ProblemText", "the entry is too large"),
                    QT_TRANSLATE_NOOP("ProblemText", "Shorten the text or discard the change.")},
+    ProblemTextRow{"EXCEEDS_SERVER_LIMIT",
+                   QT_TRANSLATE_NOOP("ProblemText", "the server does not accept such a long entry"),
+                   QT_TRANSLATE_NOOP("ProblemText", "The entry stays on this device, and is sent after the "
+                                                    "server has been updated.")},
     ProblemTextRow{"URI_TOO_LONG", QT_TRANSLATE_NOOP("ProblemText", "the request URL is too long"),
                    updateAdvice},
     ProblemTextRow{"UNSUPPORTED_MEDIA_TYPE",

@@ -2,6 +2,7 @@
 
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/configmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/rules.h"
@@ -345,6 +346,15 @@ std::optional<RuleViolation> checkRejection(const Operation &operation, const Pr
     return std::nullopt;
 }
 
+/// Returns true if the server has found \p operation invalid, and has not announced that it accepts its size.
+bool isRejectedForSize(const Operation &operation, const TransportReply &reply)
+{
+    const bool isInvalid = reply.status == 400 || reply.status == 413 || reply.status == 422;
+    return isInvalid && reply.completion == Completion::Complete && hasProtocolHeader(reply) &&
+           exceedsRecordLimits(operation.collection, operation.fields.value_or(Fields()),
+                               reply.header(header::recordLimits).value_or(QByteArray()));
+}
+
 ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerState> serverState)
 {
     rejected.kind = Kind::Conflict;
@@ -385,11 +395,11 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
     }
 }
 
-/// Converts \p result to a standalone reply, which inherits the protocol and Date headers of \p batchReply.
+/// Converts \p result to a standalone reply, which inherits the general headers of \p batchReply.
 TransportReply toTransportReply(const BatchResult &result, const TransportReply &batchReply)
 {
     TransportReply reply{Completion::Complete, result.status, result.headers, result.body, {}};
-    for (const char *name : {header::protocol, "Date"})
+    for (const char *name : {header::protocol, header::recordLimits, "Date"})
         if (const auto value = batchReply.header(name); value && !reply.header(name))
             reply.headers.emplaceBack(name, *value);
     return reply;
@@ -537,6 +547,9 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
         return state ? acknowledgedResponse(Kind::Acknowledged, reply, *state)
                      : unexpectedResponse(reply, state.error());
     }
+    if (isRejectedForSize(operation, reply))
+        return makeResponse(Kind::Rejected, AttemptResult::Rejected, reply, clientcode::exceedsServerLimit,
+                            {});
     const std::optional<Problem> problem = decodeServerProblem(reply, operation.collection);
     if (const auto violation = problem ? checkRejection(operation, *problem) : std::nullopt)
         return unexpectedResponse(reply, *violation);

@@ -54,6 +54,8 @@ inline constexpr QLatin1StringView outdated{
     "OUTDATED"}; ///< the newer server state is invalid, so it can be neither applied nor merged
 inline constexpr QLatin1StringView incompatibleServer{
     "INCOMPATIBLE_SERVER"}; ///< the server has another major version
+inline constexpr QLatin1StringView exceedsServerLimit{
+    "EXCEEDS_SERVER_LIMIT"}; ///< rejected for its size; sent again after the server announces a higher limit
 inline constexpr QLatin1StringView brokenReference{
     "BROKEN_REFERENCE"}; ///< a referenced record is missing or has failed; derived on reading, never stored
 } // namespace clientcode

@@ -13,6 +13,8 @@ namespace daybook {
 constexpr int maximumCollections = 32;
 /// The maximum number of fields in a record.
 constexpr qsizetype maximumFieldCount = 64;
+/// The size of the fields of a record that every server accepts, in bytes of JSON.
+constexpr int coreRecordBytes = 16 * 1024;
 
 /// Returns true if \p name matches `[a-z][a-z0-9_]{0,31}`.
 DAYBOOKSYNC_EXPORT bool isValidCollectionName(QStringView name);
@@ -65,6 +67,10 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// id. When the revisions of the deleted record with \p fields are purged, that id gets a local
     /// tombstone, so that Database::create() treats it as deleted. It can be called in any thread.
     RecordId (*aliasId)(const Fields &fields) = nullptr;
+    /// The maximum size of the fields of a record as JSON, from coreRecordBytes to 512 KiB. If the server
+    /// accepts less, a larger record needs attention until the server announces a sufficient limit; see
+    /// "Large records" in protocol.md. A release can raise the limit, but cannot lower it.
+    int maximumBytes = coreRecordBytes;
 
     /// Returns the description of the field \p fieldName, or null if there is none.
     const Field *field(const QString &fieldName) const;

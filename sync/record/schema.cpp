@@ -91,6 +91,9 @@ Result<void> Schema::check() const
                 "and underscores"_L1);
         if (find(collection.name) != &collection)
             return error("the collection is described twice"_L1);
+        // A response of 1 MiB must have room for a record.
+        if (collection.maximumBytes < coreRecordBytes || collection.maximumBytes > 512 * 1024)
+            return error("maximumBytes must be between 16 KiB and 512 KiB"_L1);
         TRY(checkDescriptor(collection));
         TRY(checkTargets(*this, collection));
     }

@@ -264,6 +264,11 @@ Result<ChangedRecords> SyncStore::resumeHeld(int limit)
     return d->write([&](Transaction &transaction) { return d->leases.resumeHeld(transaction, limit, {}); });
 }
 
+Result<ChangedRecords> SyncStore::retryWithinLimits(const QByteArray &limits)
+{
+    return FailedOperations(*d->context).retryWithinLimits(limits);
+}
+
 Result<ChangedRecords> SyncStore::clearBackoff()
 {
     TRY(d->write([this](Transaction &transaction) {

@@ -41,7 +41,7 @@ public:
     /// is ready or the account is signed out, throttled or being repaired.
     Result<LeaseResult> lease(int limit, AttemptTrigger trigger);
     /// Works like lease(), but skips operations that need their own request: cancellations, and operations
-    /// whose last response was unexpected.
+    /// whose last response was unexpected. The leases fit into a request of maximumBatchBytes.
     Result<LeaseResult> leaseBatch(int limit, AttemptTrigger trigger);
     /// Works like leaseBatch(), but reclaims no leases. Use it to replace a batch that has just succeeded.
     Result<LeaseResult> leaseNextBatch(int limit, AttemptTrigger trigger);
@@ -82,6 +82,9 @@ public:
 
     /// Makes up to \p limit operations due that are held because of the quota, oldest first.
     Result<ChangedRecords> resumeHeld(int limit);
+    /// Queues the operations again that the server has rejected for their size, if they fit the \p limits of
+    /// the header Daybook-Record-Limits. Uses several short transactions.
+    Result<ChangedRecords> retryWithinLimits(const QByteArray &limits);
     /// Clears the account's backoff and makes all retries due, for Sync Now. Uses several short transactions.
     Result<ChangedRecords> clearBackoff();
     /// Releases this owner's leases at shutdown. The operations become pending, and their attempts are

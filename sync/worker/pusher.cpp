@@ -13,13 +13,8 @@ using Kind = ClassifiedResponse::Kind;
 
 namespace {
 
-/// An upper bound for the size of a batch operation or its result, without the fields of the record.
-constexpr qint64 batchElementOverhead = 1024;
-
 /// The time without batches after the server seemed to lack their route.
 constexpr Milliseconds batchPauseDuration = std::chrono::minutes(10);
-
-qint64 batchElementSize(const Lease &lease) { return lease.operation.payload.size() + batchElementOverhead; }
 
 } // namespace
 
@@ -81,21 +76,12 @@ Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, C
 }
 
 /// Sends \p leases as individual requests if they fit into the free slots, otherwise as a batch.
-///
-/// A batch of large records is split at the server's size limit. The transport queues the parts that exceed
-/// the number of slots.
 void Pusher::distribute(const QList<Lease> &leases, const QString &accessToken)
 {
-    const bool isBatch = leases.size() > freeSlots();
-    for (qsizetype begin = 0, end = 0; begin < leases.size(); begin = end) {
-        qint64 bytes = batchElementSize(leases[end++]);
-        for (; isBatch && end < leases.size(); ++end) {
-            bytes += batchElementSize(leases[end]);
-            if (bytes > maximumBatchBytes)
-                break;
-        }
-        send({leases.mid(begin, end - begin), accessToken}); // A whole list is shared instead of copied.
-    }
+    if (leases.size() > std::max(freeSlots(), 0))
+        return send({leases, accessToken});
+    for (const Lease &lease : leases)
+        send({{lease}, accessToken});
 }
 
 void Pusher::send(Request request)

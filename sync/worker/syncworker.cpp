@@ -2,6 +2,7 @@
 
 #include "sync/core/account/accounterror.h"
 #include "sync/internal/logging.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "sync/worker/retrypolicy.h"
 
 #include <algorithm>
@@ -212,6 +213,8 @@ void SyncWorker::handlePushOutcome(const RequestOutcome &outcome)
     for (const ClassifiedResponse &response : outcome.responses) {
         if (response.kind == ClassifiedResponse::Kind::Acknowledged)
             ++m_totalSent;
+        if (response.outcome.errorCode == clientcode::exceedsServerLimit)
+            m_recordLimits.clear();
         processResponse(response, outcome);
     }
     // A pull request contains no record, so its result shows whether the server or a record caused the
@@ -252,8 +255,21 @@ bool SyncWorker::canPull() const
            (m_pullsDuringBackoff || (maxRequestsInFlight(phase) > 0 && (!isBusy || m_puller.isOverdue())));
 }
 
+/// Queues the operations that were too large if \p reply announces other limits than the previous page.
+void SyncWorker::updateRecordLimits(const TransportReply &reply)
+{
+    const QByteArray limits = reply.header(header::recordLimits).value_or(QByteArray());
+    if (!isServerSuccess(reply) || limits == m_recordLimits)
+        return;
+    const auto retried = m_store.retryWithinLimits(limits);
+    emitChanges(retried);
+    if (retried)
+        m_recordLimits = limits;
+}
+
 void SyncWorker::handlePullOutcome(const RequestOutcome &outcome)
 {
+    updateRecordLimits(outcome.reply);
     if (outcome.changed)
         m_totalReceived += outcome.changed->size();
     ClassifiedResponse response = outcome.responses.first();

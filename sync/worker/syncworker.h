@@ -74,6 +74,7 @@ private:
     void processResponse(const ClassifiedResponse &response, const RequestOutcome &outcome);
     bool canPull() const;
     bool mayStartRequest() const { return !m_isSingleStepping || m_isStepRequested; }
+    void updateRecordLimits(const TransportReply &reply);
     void handlePullOutcome(const RequestOutcome &outcome);
 
     void requestAccessToken();
@@ -106,6 +107,7 @@ private:
     Pusher m_pusher;
     Puller m_puller;
     IdlePurge m_purge{m_store, m_dependencies.clock};
+    QByteArray m_recordLimits;         ///< see updateRecordLimits()
     bool m_isPullFailing = false;      ///< the latest pull request indicated an outage
     bool m_pullsDuringBackoff = false; ///< the phase is Unreachable, but only pushes are known to fail
 

@@ -53,6 +53,7 @@ inline constexpr const char *protocol = "Daybook-Protocol"; ///< present in ever
 inline constexpr const char *account = "Daybook-Account";
 inline constexpr const char *checkpoint = "Daybook-Checkpoint";
 inline constexpr const char *lostCheckpoints = "Daybook-Lost-Checkpoints";
+inline constexpr const char *recordLimits = "Daybook-Record-Limits";
 inline constexpr const char *contentHash = "Daybook-Content-Hash";
 inline constexpr const char *originAccount = "Daybook-Origin-Account";
 inline constexpr const char *idempotencyKey = "Idempotency-Key";

@@ -124,7 +124,7 @@ Result<JsonValue> parseFieldJson(const QByteArray &json)
 
 /// Returns true if upper bounds show that \p fields are within the limits. Most records then need not be
 /// encoded and parsed to measure them.
-bool isFarBelowLimits(const Fields &fields)
+bool isFarBelowLimits(const Collection &collection, const Fields &fields)
 {
     constexpr qsizetype maxBytesPerCodeUnit = 6; // An escape sequence.
     constexpr qsizetype maxOtherBytes = 64;      // Punctuation, and a number or a time.
@@ -142,7 +142,7 @@ bool isFarBelowLimits(const Fields &fields)
             separators += nested->json.count(',');
         }
     }
-    return bytes <= maximumFieldsBytes && containers <= maximumFieldsDepth &&
+    return bytes <= collection.maximumBytes && containers <= maximumFieldsDepth &&
            containers + separators <= maximumFieldsValues;
 }
 
@@ -212,7 +212,7 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
         }))
         return Error{ErrorKind::InvalidArgument, u"a field name must start with a letter and have at most 64 "
                                                  "ASCII letters, digits and underscores"_s};
-    if (isFarBelowLimits(fields))
+    if (isFarBelowLimits(collection, fields))
         return {};
     // The limits apply to all fields together. An error names the field that contributes most.
     const auto largest = [&fields](const auto &measure) {
@@ -227,10 +227,10 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
         return limitError(message.arg(largest(measure)), limit);
     };
     const QByteArray json = encodeFields(fields);
-    if (json.size() > maximumFieldsBytes)
+    if (json.size() > collection.maximumBytes)
         return sizeError(errorDetail(QT_TRANSLATE_NOOP(
                              "Error", "the %1 is too large; the fields can have at most %2 bytes of JSON")),
-                         maximumFieldsBytes, [](const QByteArray &field) { return field.size(); });
+                         collection.maximumBytes, [](const QByteArray &field) { return field.size(); });
 
     TRY_ASSIGN(const JsonValue object, parseFieldJson(json));
     const JsonSize size = measureJson(object);

@@ -7,9 +7,9 @@ namespace daybook {
 struct JsonValue;
 
 // Limits for the fields of one record, which the server enforces.
-constexpr qsizetype maximumFieldsBytes = 16 * 1024; ///< length of the canonical JSON
-constexpr int maximumFieldsDepth = 8;               ///< the object `fields` is level 1
-constexpr int maximumFieldsValues = 300;            ///< JSON values on all levels
+constexpr qsizetype maximumFieldsBytes = coreRecordBytes; ///< unless Collection::maximumBytes is higher
+constexpr int maximumFieldsDepth = 8;                     ///< the object `fields` is level 1
+constexpr int maximumFieldsValues = 300;                  ///< JSON values on all levels
 
 /// Converts the parsed JSON object \p object like decodeFields().
 Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &object);

@@ -1,5 +1,6 @@
 #include "sync/storage/mutations/failedoperations.h"
 
+#include "sync/internal/protocol/configmessages.h"
 #include "sync/record/merge.h"
 #include "sync/storage/mutations/reconciler.h"
 #include "sync/storage/queue/lease.h"
@@ -237,7 +238,7 @@ Result<void> FailedOperations::recheckBlocked()
 {
     TRY_ASSIGN(const auto quarantined, m_context.queue.quarantined());
     TRY_ASSIGN(const auto blockers, m_context.queue.deletionBlockers());
-    TRY_ASSIGN(const auto postponed, m_context.queue.postponedMerges());
+    TRY_ASSIGN(const auto postponed, m_context.queue.failedWith(clientcode::outdated));
     QList<RecordId> ids;
     for (const QList<Operation> operations = blockers + postponed; const Operation &operation : operations)
         ids.append(operation.recordId);
@@ -250,6 +251,26 @@ Result<void> FailedOperations::recheckBlocked()
         return true;
     };
     return inBatches(*m_context.connection, ids, recheckBatch, [](const QList<RecordId> &, bool) {});
+}
+
+Result<QList<RecordId>> FailedOperations::retryWithinLimits(const QByteArray &limits)
+{
+    TRY_ASSIGN(const auto rejected, m_context.queue.failedWith(clientcode::exceedsServerLimit));
+    QList<RecordId> ids;
+    for (const Operation &operation : rejected) {
+        if (!exceedsRecordLimits(operation.collection, operation.fields.value_or(Fields()), limits))
+            ids += operation.recordId;
+    }
+    const auto retryBatch = [this](Transaction &transaction, const QList<RecordId> &batch) -> Result<bool> {
+        for (const RecordId &id : batch) {
+            TRY_ASSIGN(const bool isUnchanged, hasFailedWith(id, clientcode::exceedsServerLimit));
+            if (isUnchanged)
+                TRY(retry(transaction, id));
+        }
+        return true;
+    };
+    TRY(inBatches(*m_context.connection, ids, retryBatch, [](const QList<RecordId> &, bool) {}));
+    return ids;
 }
 
 Result<void> FailedOperations::recheck(Transaction &transaction, const RecordId &id)

@@ -47,6 +47,8 @@ public:
     /// deletions.
     /// Runs its own transactions, and takes the write lock only if it finds such operations.
     Result<void> recheckBlocked();
+    /// Implements SyncStore::retryWithinLimits(). Runs its own transactions.
+    Result<QList<RecordId>> retryWithinLimits(const QByteArray &limits);
 
 private:
     Result<void> recheck(Transaction &transaction, const RecordId &id);

@@ -1,5 +1,6 @@
 #include "sync/storage/mutations/operationleases.h"
 
+#include "sync/internal/protocol/batchmessages.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/record.h"
 #include "sync/storage/mutations/sendorder.h"
@@ -21,6 +22,8 @@ namespace {
 
 constexpr Milliseconds ownerCheckInterval = std::chrono::seconds(1);
 constexpr Milliseconds quotaProbeInterval = std::chrono::minutes(1);
+/// An upper bound for the size of a batch operation or its result, without the fields of the record.
+constexpr qint64 batchElementOverhead = 1024;
 
 AttemptOutcome outcomeWithoutResponse(AttemptResult result, QLatin1StringView code)
 {
@@ -65,12 +68,17 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
     TRY_ASSIGN(const auto probed, scheduleQuotaProbe(transaction));
     QSet<RecordId> changed = recovered + QSet<RecordId>(probed.begin(), probed.end());
     changed.unite({ready.changed.cbegin(), ready.changed.cend()});
+    qint64 batchBytes = 0;
     for (Operation &operation : ready.operations) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
             operation.cancelRequested || operation.lastErrorCode == clientcode::unexpectedReply;
         if (selection != Selection::All && needsOwnRequest)
             continue;
+        const bool isFirst = batchBytes == 0;
+        batchBytes += operation.payload.size() + batchElementOverhead;
+        if (selection != Selection::All && !isFirst && batchBytes > maximumBatchBytes)
+            break;
         changed.insert(operation.recordId);
         if (!isReadable(operation)) {
             Operation quarantined = withState(operation, OperationState::Quarantined);

@@ -364,10 +364,9 @@ Result<QList<Operation>> OperationQueue::quarantined() const
     return select("WHERE account_id = ? AND state " SQL_IS_QUARANTINED " ORDER BY seq"_L1);
 }
 
-Result<QList<Operation>> OperationQueue::postponedMerges() const
+Result<QList<Operation>> OperationQueue::failedWith(QLatin1StringView errorCode) const
 {
-    return select("WHERE account_id = ? AND state " SQL_IS_FAILED " AND last_error_code = ?"_L1,
-                  clientcode::outdated);
+    return select("WHERE account_id = ? AND state " SQL_IS_FAILED " AND last_error_code = ?"_L1, errorCode);
 }
 
 Result<QList<Operation>> OperationQueue::deletionBlockers() const

@@ -92,7 +92,8 @@ public:
     /// has undone.
     Result<QList<RecordId>> rejectedRecords() const;
     Result<QList<Operation>> quarantined() const;
-    Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
+    /// Returns the rejected and conflicting operations whose last error is \p errorCode.
+    Result<QList<Operation>> failedWith(QLatin1StringView errorCode) const;
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.
     Result<QList<Operation>> deletionBlockers() const;
 

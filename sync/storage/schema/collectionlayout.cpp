@@ -38,7 +38,9 @@ QString encodeLayout(const Collection &layout)
     QJsonArray derivedNames;
     for (const DerivedField &derived : layout.derivedFields)
         derivedNames.append(derived.name);
-    const QJsonObject object{{u"fields"_s, fields}, {u"derived"_s, derivedNames}, {u"indexes"_s, indexes}};
+    QJsonObject object{{u"fields"_s, fields}, {u"derived"_s, derivedNames}, {u"indexes"_s, indexes}};
+    if (layout.maximumBytes != coreRecordBytes)
+        object.insert("maxBytes"_L1, layout.maximumBytes);
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
@@ -57,6 +59,7 @@ Result<Collection> readLayout(const Statement &row)
         layout.indexes.append(index.toVariant().toStringList());
     for (const QJsonArray names = json["derived"_L1].toArray(); const QJsonValueConstRef name : names)
         layout.derivedFields.append({name.toString()});
+    layout.maximumBytes = json["maxBytes"_L1].toInt(coreRecordBytes);
     if (!json.isObject())
         return corruptRowError(u"the layout of the collection %1 is unreadable"_s.arg(layout.name));
     return layout;
@@ -110,8 +113,10 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
 /// Returns the layout that a table with the layout \p stored has after it is adapted to \p descriptor.
 Collection adaptedLayout(const Collection &stored, const Collection &descriptor)
 {
-    Collection layout{
-        .name = descriptor.name, .indexes = descriptor.indexes, .derivedFields = descriptor.derivedFields};
+    Collection layout{.name = descriptor.name,
+                      .indexes = descriptor.indexes,
+                      .derivedFields = descriptor.derivedFields,
+                      .maximumBytes = descriptor.maximumBytes};
     for (const Field &field : stored.fields)
         if (hasColumnsOf(descriptor, field))
             layout.fields.append(*descriptor.field(field.name));
@@ -121,18 +126,24 @@ Collection adaptedLayout(const Collection &stored, const Collection &descriptor)
     return layout;
 }
 
+/// Returns true if the table with the layout \p stored has the columns and indexes that \p descriptor needs.
+bool hasCurrentColumns(const Collection &stored, const Collection &descriptor)
+{
+    return stored.indexes == descriptor.indexes && stored.fields.size() == descriptor.fields.size() &&
+           std::ranges::equal(stored.derivedFields, descriptor.derivedFields, {}, &DerivedField::name,
+                              &DerivedField::name) &&
+           std::ranges::all_of(stored.fields,
+                               [&descriptor](const Field &field) { return hasColumnsOf(descriptor, field); });
+}
+
 bool isCurrentLayout(const Collection &stored, const Collection &descriptor)
 {
     // Compares the members that encodeLayout() stores. Encoding them would delay every new connection.
     const auto members = [](const Field &field) {
-        return std::tie(field.name, field.type, field.isRequired, field.maximumCodePoints, field.scale,
-                        field.target);
+        return std::tie(field.isRequired, field.maximumCodePoints, field.target);
     };
-    const Collection adapted = adaptedLayout(stored, descriptor);
-    return stored.indexes == adapted.indexes &&
-           std::ranges::equal(stored.derivedFields, adapted.derivedFields, {}, &DerivedField::name,
-                              &DerivedField::name) &&
-           std::ranges::equal(stored.fields, adapted.fields, {}, members, members);
+    return hasCurrentColumns(stored, descriptor) && stored.maximumBytes == descriptor.maximumBytes &&
+           std::ranges::equal(stored.fields, adaptedLayout(stored, descriptor).fields, {}, members, members);
 }
 
 /// Reads the rows that match \p condition with the layout of \p from, and writes them with that of \p to.
@@ -200,8 +211,7 @@ Result<void> addDerivedFields(Connection &connection, const Collection &descript
     return rewriteRows(connection, table, table, table.derivedColumns().first() + " IS ?"_L1, QVariant());
 }
 
-Result<void> adaptTable(Connection &connection, Transaction &transaction, const Collection &stored,
-                        const Collection &descriptor)
+Result<void> adaptColumns(Connection &connection, const Collection &stored, const Collection &descriptor)
 {
     // An index survives if the descriptor still has it and none of its columns is dropped.
     Collection surviving = stored;
@@ -234,7 +244,14 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
     TRY(addDerivedFields(connection, descriptor));
     for (const QString &statement : std::as_const(newIndexes))
         TRY(execute(connection, statement));
+    return {};
+}
 
+Result<void> adaptTable(Connection &connection, Transaction &transaction, const Collection &stored,
+                        const Collection &descriptor)
+{
+    if (!hasCurrentColumns(stored, descriptor)) // A higher limit must not rewrite every row.
+        TRY(adaptColumns(connection, stored, descriptor));
     // The new descriptor may accept records that the old descriptor rejected.
     TRY(execute(connection,
                 u"UPDATE accounts SET change_cursor = '' "

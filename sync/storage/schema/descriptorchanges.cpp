@@ -95,6 +95,13 @@ bool hasColumnsOf(const Collection &collection, const Field &field)
 Result<void> checkDescriptorChanges(Connection &connection, const Collection &stored,
                                     const QList<Field> &removed, const Collection &descriptor)
 {
+    // A retired collection has no fields, and no new records.
+    if (descriptor.maximumBytes < stored.maximumBytes && !descriptor.fields.isEmpty())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"collection \"%1\": existing records can exceed the new maximumBytes; restore the limit "
+            "of %2"_s.arg(stored.name)
+                .arg(stored.maximumBytes)};
     const Collection known{stored.name, stored.fields + removed};
     for (const Field &field : descriptor.fields) {
         // If all records have a new field already, an earlier or later descriptor has written it.

@@ -234,6 +234,69 @@ private Q_SLOTS:
         QCOMPARE(fixture().summary().unfinished(), 0);
     }
 
+    void leasesLongEntriesByBytes()
+    {
+        EntryFields longest = fieldsWith(1);
+        longest.note = QString(50'000, QChar(1));
+        for (int i = 0; i < 40; ++i)
+            QVERIFY(fixture().records().create(entryCollection().name, longest).has_value());
+        qsizetype maxBytes = 0;
+        m_respondToBatch = [&](const TransportRequest &batch) {
+            maxBytes = std::max(maxBytes, batch.body.size());
+            return batchReply(batch, m_respondToOperation);
+        };
+        start();
+        fixture().serve();
+        QVERIFY(maxBytes <= 1024 * 1024);
+        QVERIFY(fixture().maxInFlightCount() <= 6); // A request that waits for a slot would lose its lease.
+        QCOMPARE(fixture().server.executedCount(), 40);
+    }
+
+    void longEntryWaitsForHigherLimit_data()
+    {
+        QTest::addColumn<int>("length");
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("code");
+        QTest::newRow("long note") << 2001 << 422 << QByteArray("VALIDATION_FAILED");
+        QTest::newRow("large body") << 50'000 << 413 << QByteArray("PAYLOAD_TOO_LARGE");
+    }
+    void longEntryWaitsForHigherLimit()
+    {
+        QFETCH(const int, length);
+        QFETCH(const int, status);
+        QFETCH(const QByteArray, code);
+        EntryFields fields = fieldsWith(1);
+        fields.note = QString(length, QChar(0xac00));
+        const RecordId id = fixture().records().create(entryCollection().name, fields).value();
+        fixture().addEntries(20);
+        const auto accept = m_respondToOperation;
+        m_respondToOperation = [&](const TransportRequest &request) {
+            return request.body.size() > 6000 ? problemReply(status, code) : accept(request);
+        };
+        start();
+        fixture().runFor(std::chrono::hours(2));
+        QCOMPARE(fixture().server.executedCount(), 20);
+        QCOMPARE(fixture().operation(id).lastErrorCode, clientcode::exceedsServerLimit);
+        QCOMPARE(fixture().attempts(id).size(), 1);
+
+        m_respondToOperation = accept;
+        QByteArray limits = "entries=6000";
+        fixture().changesHandler = [&](const TransportRequest &request) {
+            TransportReply reply = fixture().server.handleChanges(request);
+            reply.headers.emplaceBack("Daybook-Record-Limits", limits);
+            return reply;
+        };
+        fixture().worker->syncNow();
+        fixture().serve();
+        QCOMPARE(fixture().syncState(id), SyncState::NeedsAttention);
+
+        limits = "notes=20000, entries=327680";
+        fixture().worker->syncNow();
+        fixture().serve();
+        QCOMPARE(fixture().syncState(id), SyncState::Synced);
+        QCOMPARE(fixture().server.executedCount(), 21);
+    }
+
     /// A lease can expire in flight while the system is suspended.
     void resendingAbortsEarlierBatch()
     {

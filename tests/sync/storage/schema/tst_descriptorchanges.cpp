@@ -101,6 +101,19 @@ private Q_SLOTS:
         QVERIFY(open(schemaWith({title, tags, parentTask, owner, note})));
     }
 
+    void recordSizeCanOnlyGrow()
+    {
+        Schema schema =
+            schemaWith({title, changed(note, &Field::maximumCodePoints, 20'000), tags, parentTask, owner});
+        const Fields large{{u"title"_s, u"Tea"_s}, {u"note"_s, QString(20'000, u'x')}};
+        QVERIFY(!unwrap(open(schema))->create(u"tasks"_s, large));
+        schema.collections.first().maximumBytes = 32 * 1024;
+        QVERIFY(unwrap(open(schema))->create(u"tasks"_s, large));
+        schema.collections.first().maximumBytes = 16 * 1024;
+        const auto lowered = open(schema);
+        QVERIFY(!lowered && lowered.error().detail.contains(u"maximumBytes"));
+    }
+
     void emptyCollectionCanChangeFreely()
     {
         m_path = m_folder->filePath(u"empty.sqlite"_s);
