@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 namespace daybook {
 
@@ -90,14 +91,35 @@ QString foldCase(const QString &text)
 QString foldText(QString text)
 {
     static const FoldTable table = createFoldTable();
-    for (QChar &character : text) {
+    const auto foldedAlone = [](QChar character) -> char16_t {
         const char16_t c = character.unicode();
-        if (c < table.size() && table[c] != 0)
-            character = table[c];
-        else if (!isHangulSyllableOrIdeograph(c))
-            return normalizeAndFold(text);
+        if (c < table.size())
+            return table[c];
+        return isHangulSyllableOrIdeograph(c) ? c : u'\0';
+    };
+    QString folded;
+    qsizetype copied = 0;
+    const std::span characters(text.data(), size_t(text.size()));
+    for (qsizetype i = 0; i < std::ssize(characters); ++i) {
+        if (const char16_t c = foldedAlone(characters[size_t(i)])) {
+            characters[size_t(i)] = c;
+            continue;
+        }
+        // One emoji must not make a long text slow, so only the passage around it is normalized. It includes
+        // the previous character, with which a mark combines.
+        constexpr qsizetype maxGap = 8;
+        const qsizetype start = std::max<qsizetype>(i - 1, 0);
+        for (qsizetype next = i + 1; next < std::min(i + maxGap, text.size()); ++next) {
+            if (!foldedAlone(characters[size_t(next)]))
+                i = next;
+        }
+        folded += QStringView(text).sliced(copied, start - copied);
+        folded += normalizeAndFold(text.sliced(start, i + 1 - start));
+        copied = i + 1;
     }
-    return text;
+    if (copied == 0)
+        return text;
+    return folded.append(QStringView(text).sliced(copied));
 }
 
 TextSearch::TextSearch(const QString &search)
