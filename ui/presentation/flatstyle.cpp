@@ -157,6 +157,8 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     } else if (element == PE_Frame && widget && widget->inherits("QPlainTextEdit")) {
         // Fusion's frame is invisible on dark palettes.
         painter->fillRect(option->rect, controlOutline(*option).color());
+        // The viewport covers neither the scroll bar nor its own margins.
+        painter->fillRect(option->rect.adjusted(1, 1, -1, -1), option->palette.base());
     } else if (element == PE_FrameFocusRect && widget && widget->inherits("QAbstractButton")) {
         if (widget->inherits("QPushButton") && !widget->property("flat").toBool())
             return; // The panel shows the focus.
