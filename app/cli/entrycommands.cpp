@@ -62,7 +62,7 @@ void addFieldOptions(Command command, EntryArguments &arguments)
     command
         .addOption("--at", "TIME", "The day and time of the entry", arguments.recordedAt, TimeArgument::parse)
         .offers({u"today"_s, u"yesterday"_s});
-    command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
+    addNoteOptions(command, arguments.note);
     for (const Field &field : additionalEntryFields()) {
         const bool isText = field.type == Field::Text;
         const QString limit = isText ? u"%1 characters"_s.arg(field.maximumCodePoints) : u"3 decimals"_s;

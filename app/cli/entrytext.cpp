@@ -44,7 +44,7 @@ QString noteCell(const EntryFields &entry, const QString &label)
     for (const Quantity &reading : entry.replacedReadings)
         parts += u"(old meter: %1)"_s.arg(reading.toString());
     if (!entry.note.isEmpty())
-        parts += entry.note;
+        parts += noteExcerpt(entry.note);
     return parts.join(u' ');
 }
 
@@ -195,7 +195,10 @@ QString recordDetailsText(const Record &record, const TrackerList &trackers)
         for (const Field &field : additionalEntryFields())
             addLine(field.name.left(1).toUpper() + field.name.mid(1),
                     formatFieldValue(record.fields.value(field.name)));
-        addLine(u"Note"_s, entry.note);
+        // The indentation keeps a line of the note from looking like another field.
+        const QStringList lines = QString(entry.note).replace("\r\n"_L1, "\n"_L1).split(u'\n');
+        for (qsizetype i = 0; i < lines.size() && !entry.note.isEmpty(); ++i)
+            text += (i == 0 ? "Note: "_L1 : "      "_L1) + toSingleLine(lines[i]) + u'\n';
     } else {
         addLine(u"Record"_s, describeRecord(record, trackers));
     }

@@ -6,6 +6,9 @@
 
 #include <DaybookSync/ServerAddress>
 
+#include <QFile>
+#include <QStringDecoder>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -155,6 +158,38 @@ Result<QString> parseServerOrigin(const QString &text)
         return address;
     return Error{ErrorKind::InvalidArgument,
                  u"expected a URL such as https://example.org:8640 or https://example.org/daybook"_s};
+}
+
+/// Reads the UTF-8 text in the file \p path, or in standard input for `-`, without its final line breaks.
+static Result<QString> readNoteFile(const QString &path)
+{
+    constexpr qint64 maxBytes = 1024 * 1024;
+    QFile file(path);
+    if (!(path == u"-" ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
+        return Error{ErrorKind::InvalidArgument, u"cannot read '%1': %2"_s.arg(path, file.errorString())};
+    const QByteArray bytes = file.read(maxBytes);
+    if (bytes.size() == maxBytes)
+        return Error{ErrorKind::InvalidText,
+                     u"the text has more than %1 characters"_s.arg(maximumJournalCodePoints)};
+    if (!bytes.isValidUtf8())
+        return Error{ErrorKind::InvalidText, u"the text is not in UTF-8; convert it first"_s};
+    QString text = QStringDecoder(QStringDecoder::Utf8)(bytes); // This drops a byte order mark.
+    while (text.endsWith(u'\n') || text.endsWith(u'\r'))
+        text.chop(1);
+    // A failed command in a pipe must not erase the text of an entry.
+    if (text.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"the text is empty; to remove a note, use --note ''"_s};
+    return text;
+}
+
+void addNoteOptions(Command command, std::optional<QString> &note)
+{
+    const Option text =
+        command.addOption("--note", "TEXT", "Up to 2000 characters, or 50000 in a journal", note);
+    command
+        .addOption("--note-file", "FILE", "Read the note from FILE, or - for standard input", note,
+                   readNoteFile)
+        .excludes(text);
 }
 
 void addUnitOption(Command command, QStringList &units)

@@ -62,6 +62,8 @@ inline void addMapOption(Command command, QStringList &assignments)
 
 /// Adds `--unit`; see withInputUnits().
 void addUnitOption(Command command, QStringList &units);
+/// Adds `--note` and `--note-file`.
+void addNoteOptions(Command command, std::optional<QString> &note);
 /// Adds an option whose value is a DATE.
 Option addDateOption(Command command, const char *name, const std::string &help, DateArgument &date);
 

@@ -72,13 +72,14 @@ struct SyncRun
     RecordCounts entries;
     QList<InvalidRecord> invalidRecords;
     qint64 lostDeletionCount = 0;
+    qint64 tooLongCount = 0;
 };
 
-Result<qint64> countLostDeletions(const EntryStore &store)
+Result<qint64> countFailures(const EntryStore &store, const QString &errorCode)
 {
     TRY_ASSIGN(const auto groups, store.failureGroups());
-    const auto lost = std::ranges::find(groups, QString(clientcode::lostByServer), &FailureGroup::errorCode);
-    return lost == groups.end() ? 0 : lost->recordCount;
+    const auto group = std::ranges::find(groups, errorCode, &FailureGroup::errorCode);
+    return group == groups.end() ? 0 : group->recordCount;
 }
 
 /// Syncs the current account, ignoring any backoff, until syncing is idle or the timeout expires. Leaves the
@@ -155,7 +156,8 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     TRY_ASSIGN(run.queue, store->queueSummary());
     TRY_ASSIGN(run.entries, store->recordCounts());
     TRY_ASSIGN(run.invalidRecords, store->invalidRecords());
-    TRY_ASSIGN(run.lostDeletionCount, countLostDeletions(*store));
+    TRY_ASSIGN(run.lostDeletionCount, countFailures(*store, clientcode::lostByServer));
+    TRY_ASSIGN(run.tooLongCount, countFailures(*store, clientcode::exceedsServerLimit));
     return run;
 }
 
@@ -267,6 +269,14 @@ QString describeLostDeletions(qint64 count)
                                                                            clientcode::lostByServer);
 }
 
+QString describeTooLong(qint64 count)
+{
+    if (count == 0)
+        return {};
+    return u"too long for this server: %1 (kept here, and sent after the server has been updated)\n"_s.arg(
+        formatEntryCount(count));
+}
+
 QString describeQueue(const QueueSummary &queue)
 {
     QString text =
@@ -310,7 +320,8 @@ Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arg
                       .arg(run.queue.queued())
                       .arg(run.queue.needAttention())
                       .arg(run.queue.conflict) +
-                  describeLostDeletions(run.lostDeletionCount) + toText(run.invalidRecords));
+                  describeTooLong(run.tooLongCount) + describeLostDeletions(run.lostDeletionCount) +
+                  toText(run.invalidRecords));
     if (run.queue.conflict > 0)
         context.console.printHint(conflictAdvice());
 
@@ -327,7 +338,8 @@ Result<ExitCode> runStatus(const CommandContext &context)
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const QueueSummary queue, store->queueSummary());
     TRY_ASSIGN(const auto invalidRecords, store->invalidRecords());
-    TRY_ASSIGN(const qint64 lostDeletionCount, countLostDeletions(*store));
+    TRY_ASSIGN(const qint64 lostDeletionCount, countFailures(*store, clientcode::lostByServer));
+    TRY_ASSIGN(const qint64 tooLongCount, countFailures(*store, clientcode::exceedsServerLimit));
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     Account account = store->account();
     account.signedIn = account.signedIn && hasStoredSession(context, account);
@@ -342,7 +354,8 @@ Result<ExitCode> runStatus(const CommandContext &context)
                 "it.\n"_s;
     if (queue.isOverQuota)
         text += u"  %1\n"_s.arg(overQuotaError().detail);
-    text += describeQueue(queue) + describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
+    text += describeQueue(queue) + describeTooLong(tooLongCount) + describeLostDeletions(lostDeletionCount) +
+            toText(invalidRecords);
     QJsonArray signedOutAccounts;
     QJsonArray unsyncedAccounts;
     for (const SignedOutAccount &summary : profile.signedOutAccounts) {

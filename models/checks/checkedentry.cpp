@@ -1,5 +1,6 @@
 #include "models/checks/checkedentry.h"
 
+#include "models/subjects/journal/notelimit.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
 #include "models/subjects/subject.h"
@@ -79,6 +80,7 @@ Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker, const
     TRY(checkValues(tracker, draft.replacedReadings, before.replacedReadings));
     if (draft.values.isEmpty() && draft.note != before.note && draft.note.trimmed().isEmpty())
         draft.note.clear(); // White space alone is no entry.
+    TRY(checkNoteLength(tracker, draft));
     TRY(entryCollection().check(draft));
 
     CheckedEntry checked(draft);

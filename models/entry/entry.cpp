@@ -103,13 +103,15 @@ const Collection &entryCollection()
                    {.name = u"payee"_s, .maximumCodePoints = maximumPayeeCodePoints},
                    {.name = u"confirmed"_s, .type = Field::Boolean},
 
-                   {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
+                   {.name = u"note"_s, .maximumCodePoints = maximumJournalCodePoints},
                    {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
         .indexes = {{sortKeyField}, {u"tracker"_s, sortKeyField}, {u"rule"_s}},
         .validate = validateEntry,
         .derivedFields = {{sortKeyField, [](const Fields &fields) { return timeIn(fields).sortKey(); }},
                           {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}},
-        .aliasId = [](const Fields &fields) { return EntryFields::from(fields).importedRow; }};
+        .aliasId = [](const Fields &fields) { return EntryFields::from(fields).importedRow; },
+        // A character takes up to 6 bytes of JSON.
+        .maximumBytes = 320 * 1024};
     return collection;
 }
 

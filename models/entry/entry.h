@@ -15,6 +15,7 @@ class RecordSource;
 
 /// Length limits in Unicode code points.
 constexpr int maximumNoteCodePoints = 2000;
+constexpr int maximumJournalCodePoints = 50'000; ///< see noteLimit()
 constexpr int maximumLabelCodePoints = 64;
 constexpr int maximumPayeeCodePoints = 200;
 

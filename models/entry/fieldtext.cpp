@@ -59,6 +59,16 @@ QString formatFieldValue(const FieldValue &value, const QLocale &locale)
     return {};
 }
 
+QString noteExcerpt(const QString &note)
+{
+    if (note.size() <= maximumNoteCodePoints)
+        return note;
+    qsizetype end = 0;
+    for (int count = 0; count < maximumNoteCodePoints && end < note.size(); ++count)
+        end += note[end].isHighSurrogate() ? 2 : 1;
+    return end < note.size() ? QString(note.first(end) + u'…') : note;
+}
+
 Result<FieldValue> parseFieldValue(const Field &field, const QString &text, const QLocale &locale)
 {
     if (text.isEmpty())

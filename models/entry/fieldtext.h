@@ -20,6 +20,10 @@ QString fieldTitle(const QString &name);
 /// Returns an empty string if the value is absent.
 QString formatFieldValue(const FieldValue &value, const QLocale &locale = QLocale::c());
 
+/// Returns the start of \p note with an ellipsis if it is longer than an ordinary note. Lists show this text,
+/// so that their speed does not depend on the length of an entry.
+QString noteExcerpt(const QString &note);
+
 /// Converts \p text to a value of the optional \p field. Empty text yields an absent value.
 ///
 /// Fails with InvalidText if the text is too long, and with InvalidValue if a decimal is invalid. The text

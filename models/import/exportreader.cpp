@@ -7,6 +7,7 @@
 #include "models/import/readers/importsource.h"
 #include "models/import/version2export.h"
 #include "models/store/entrystore.h"
+#include "models/subjects/journal/notelimit.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/fieldcodec.h"
@@ -375,6 +376,16 @@ Result<void> ExportReader::checkNewEntry(ImportedEntry &entry)
     return {};
 }
 
+/// Fails if an edited file has a long note in a tracker that is known not to be a journal.
+static Result<void> checkRestoredNote(const TrackerList &trackers, const Fields &fields)
+{
+    if (fields.get<QString>(u"note"_s).size() <= maximumNoteCodePoints)
+        return {};
+    const EntryFields entry = EntryFields::from(fields);
+    const Tracker tracker = trackers.forId(entry.trackerId);
+    return tracker.stored.record ? checkNoteLength(tracker, entry) : Result<void>();
+}
+
 Result<void> ExportReader::append(ExportedRow row)
 {
     auto *entry = std::get_if<ImportedEntry>(&row);
@@ -383,11 +394,14 @@ Result<void> ExportReader::append(ExportedRow row)
         return {};
     }
     const bool isRestored = entry->id && m_mappings.isEmpty();
-    if (!isRestored) {
-        if (const auto checked = checkNewEntry(*entry); !checked) {
-            m_report.skip({entry->line, SkippedRow::Reason::InvalidValue, checked.error().detail});
-            return {};
-        }
+    if (const auto checked =
+            isRestored ? checkRestoredNote(m_trackers, entry->fields) : checkNewEntry(*entry);
+        !checked) {
+        using enum SkippedRow::Reason;
+        const Error &error = checked.error();
+        m_report.skip(
+            {entry->line, error.kind == ErrorKind::InvalidText ? InvalidText : InvalidValue, error.detail});
+        return {};
     }
     m_batch += *entry;
     return m_batch.size() == ImportWriter::batchSize ? flush() : Result<void>();

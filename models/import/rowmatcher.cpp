@@ -5,6 +5,7 @@
 #include "models/import/rowidentity.h"
 #include "models/import/version1ids.h"
 #include "models/store/entrystore.h"
+#include "models/subjects/journal/notelimit.h"
 #include "models/subjects/money/import/incomeclassifier.h"
 #include "models/subjects/money/import/pairfinder.h"
 #include "models/subjects/money/paymentmatcher.h"
@@ -326,6 +327,8 @@ Result<void> RowMatcher::deriveIds(const Progress &progress)
                         m_invalidKeys.insert(m_ids.size(), field.key);
                 }
             }
+            if (!checkNoteLength(m_plan.tracker(draft.trackerId), draft))
+                m_invalidKeys.insert(m_ids.size(), {});
             m_ids += scopes[entry.series].apply(rowId(*part.reader, entry, content));
         }
     }
@@ -768,7 +771,9 @@ void RowMatcher::rejectInvalidValues()
     for (const auto &[index, key] : m_invalidKeys.asKeyValueRange()) {
         if (m_outcomes[index] != Outcome::New && m_outcomes[index] != Outcome::Updated)
             continue;
-        m_outcomes[index] = Outcome::Invalid;
+        m_outcomes[index] = key.isEmpty() ? Outcome::TooLong : Outcome::Invalid;
+        if (key.isEmpty())
+            continue;
         const Row row = rowAt(index);
         const Tracker &tracker = m_plan.tracker(row.destination().trackerId);
         const TrackerField &field = *tracker.field(key);
@@ -1010,8 +1015,10 @@ void RowMatcher::count()
             continue;
         }
         const SkippedRow::Reason reason = outcome == Outcome::Deleted ? Deleted : Existing;
-        if (outcome == Outcome::Invalid)
-            m_report.skip({rowAt(i).content().row.line, InvalidValue, rowAt(i).content().row.excerpt(u' ')});
+        if (outcome == Outcome::Invalid || outcome == Outcome::TooLong)
+            m_report.skip({rowAt(i).content().row.line,
+                           outcome == Outcome::TooLong ? InvalidText : InvalidValue,
+                           rowAt(i).content().row.excerpt(u' ')});
         else if (outcome == Outcome::Transfer)
             m_report.skip(rowAt(i).content().row.line, Filtered, draftAt(i));
         else if (m_report.skippedRows.size() < ImportReport::maxListedRows)

@@ -34,7 +34,7 @@ public:
     const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
 
 private:
-    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid, Transfer };
+    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid, TooLong, Transfer };
 
     /// An entry of the plan.
     struct Row
@@ -92,8 +92,9 @@ private:
     QSet<RecordId> m_matchedIds;             ///< the existing entries that belong to a row
     QHash<RecordId, RecordId> m_pairedIds;   ///< see pairedEntryIds()
     QMap<RecordId, Entry> m_repeatedImports; ///< see repeatedImports(); for one tracker at a time
-    QMap<qsizetype, QString>
-        m_invalidKeys; ///< a field whose value checkValue() rejects, by the index of the entry
+    /// A field whose value checkValue() rejects, or no key if the note is too long, by the index of the
+    /// entry.
+    QMap<qsizetype, QString> m_invalidKeys;
     QHash<qsizetype, EntryFields>
         m_drafts; ///< the drafts that differ from the plan, by the index of the entry
     QHash<qsizetype, Candidate> m_updated; ///< the entries that are updated, by the index of the entry

@@ -200,7 +200,7 @@ QString EntryColumns::text(int column, const EntryFields &entry, QDate today) co
     case EntryTableModel::Time: return timeOfDayText(entry.recordedAt, QLocale());
     case EntryTableModel::TrackerName: return trackerOf(entry).title();
     case EntryTableModel::Value: return readingsText(trackerOf(entry), entry, QLocale());
-    case EntryTableModel::Note: return withVisibleLineBreaks(noteText(entry));
+    case EntryTableModel::Note: return withVisibleLineBreaks(noteExcerpt(noteText(entry)));
     default: return withVisibleLineBreaks(fieldText(column, entry));
     }
 }

@@ -1,5 +1,7 @@
 #include "models/items/entrytablemodel.h"
 
+#include "models/entry/fieldtext.h"
+
 #include <utility>
 
 namespace daybook {
@@ -136,6 +138,8 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole: {
         QString text = m_columns.fullText(index.column(), shown->fields);
+        if (role == Qt::ToolTipRole && index.column() == Note)
+            text = noteExcerpt(text);
         if (isSuspect)
             text = tr("%1, suspect and left out of the figures").arg(text);
         if (unlikely)

@@ -1,6 +1,8 @@
 #include "models/store/bulkeditor.h"
 
 #include "models/recurring/dueitems.h"
+#include "models/subjects/journal/notelimit.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 
@@ -114,11 +116,16 @@ Result<void> BulkEditor::mergeTracker(const TrackerMapping &mapping, const Merge
     TRY_ASSIGN(const auto ids, m_store.entryIds({.trackerId = mapping.source.id}, oldestFirst));
     for (const RecordId &id : duplicates)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
-    return editEntries(changes, ids, [&complete](EntryFields &entry) -> Result<void> {
-        if (const auto moved = complete.apply(entry); moved && entry.trackerId == complete.source.id)
-            entry = *moved;
-        return {};
-    });
+    const auto move = [&complete](EntryFields &entry) -> Result<void> {
+        const auto moved = complete.apply(entry);
+        if (!moved || entry.trackerId != complete.source.id)
+            return {};
+        entry = *moved;
+        return checkMovedNote(complete.target, entry);
+    };
+    // Checking first takes a second pass, and only the notes of a journal can be too long.
+    return traitsOf(complete.source).isMainlyNote ? checkAndEditEntries(changes, ids, move)
+                                                  : editEntries(changes, ids, move);
 }
 
 Result<void> BulkEditor::deleteTracker(const Tracker &tracker)
@@ -159,6 +166,7 @@ Result<void> BulkEditor::moveEntries(const QList<RecordId> &ids, const QList<Tra
     return checkAndEditEntries(targetChanges + changes, ids, [&bySource](EntryFields &entry) -> Result<void> {
         if (const auto mapping = bySource.constFind(entry.trackerId); mapping != bySource.cend()) {
             TRY_ASSIGN(entry, mapping->apply(entry));
+            TRY(checkMovedNote(mapping->target, entry));
         }
         return {};
     });

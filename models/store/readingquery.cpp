@@ -1,5 +1,6 @@
 #include "models/store/readingquery.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/recurring/dueitems.h"
 #include "models/statistics/readings/calculatedreadings.h"
 #include "models/store/entryqueries.h"
@@ -180,7 +181,7 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
         const bool hasValues = !entry.values.isEmpty();
         const bool isFiltered = statistics.label && foldCase(entry.label) != foldCase(*statistics.label);
         if (!hasValues || !(statistics.tracker.spendingField() || isFiltered))
-            notes.append({entry.recordedAt, entry.note.simplified()});
+            notes.append({entry.recordedAt, noteExcerpt(entry.note).simplified()});
     }
     return notes;
 }

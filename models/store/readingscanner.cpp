@@ -1,6 +1,7 @@
 #include "models/store/readingscanner.h"
 
 #include "models/checks/plausibility.h"
+#include "models/entry/fieldtext.h"
 #include "models/query/entryfilter.h"
 #include "models/statistics/statistics.h"
 #include "sync/internal/textsearch.h"
@@ -87,8 +88,8 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
         TRY(removeImpossibleValues(reading));
         reading.id = row.id();
         reading.label = storedTextOf(row.value(labelField));
-        reading.note = storedTextOf(row.value(labelField + 1));
         reading.isConfirmed = row.value(labelField + 2) == FieldValue(true);
+        reading.note = noteExcerpt(storedTextOf(row.value(labelField + 1)));
     }
 }
 

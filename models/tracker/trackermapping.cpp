@@ -155,7 +155,8 @@ TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString
                                         .fields = source.fields,
                                         .targetPeriod = source.targetPeriod,
                                         .defaultValue = source.defaultValue,
-                                        .calculatedFields = source.calculatedFields},
+                                        .calculatedFields = source.calculatedFields,
+                                        .declaredSubject = source.declaredSubject},
                                        now, random));
 }
 

@@ -3617,6 +3617,13 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>NoteLimit</name>
+    <message>
+        <source>The entry of %1 is too long for “%2”, where a note can have %3 characters. Shorten the entry, or choose a journal.</source>
+        <translation>%1 기록이 너무 깁니다. “%2”의 메모는 %3자까지 쓸 수 있습니다. 기록을 줄이거나 일기를 선택하세요.</translation>
+    </message>
+</context>
+<context>
     <name>OtherSubject</name>
     <message>
         <source>Your own fields and units</source>
@@ -4018,6 +4025,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Syncing failed: %1.</source>
         <translation>동기화 실패: %1.</translation>
+    </message>
+    <message>
+        <source>the server does not accept such a long entry</source>
+        <translation>서버가 이렇게 긴 기록을 받지 않습니다</translation>
+    </message>
+    <message>
+        <source>The entry stays on this device, and is sent after the server has been updated.</source>
+        <translation>기록은 이 기기에 보관되며, 서버가 업데이트되면 전송됩니다.</translation>
     </message>
 </context>
 <context>
@@ -8980,6 +8995,13 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Open this account in a second window, on a temporary profile</source>
         <translation>임시 프로필을 사용하는 두 번째 창에서 이 계정을 엽니다</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::JournalDelegate</name>
+    <message>
+        <source>(Double-click to read the whole entry.)</source>
+        <translation>(전체 기록을 읽으려면 두 번 클릭하세요.)</translation>
     </message>
 </context>
 <context>

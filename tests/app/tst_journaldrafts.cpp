@@ -50,6 +50,22 @@ private Q_SLOTS:
         QCOMPARE(storedText() + textArea().toPlainText(), QString());
     }
 
+    void keepsTextOverLimit()
+    {
+        const QString longest = u"글\u00a0😀 x\n"_s.repeated(8333) + u"ab"_s; // 50,000 code points
+        textArea().setPlainText(longest + u'c');
+        WindowDriver::click(m_fixture->window(), "quickEntrySaveButton");
+        QCOMPARE(liveEntryCount(*m_fixture->store), 0);
+        m_fixture->application.reset();
+        QVERIFY(storedText() == longest + u'c');
+
+        m_fixture->start();
+        openJournal();
+        QTest::keyClick(&textArea(), Qt::Key_Backspace);
+        WindowDriver::click(m_fixture->window(), "quickEntrySaveButton");
+        QVERIFY(allEntries(*m_fixture->store).value(0).fields.note == longest);
+    }
+
     void isHiddenInOtherAccount()
     {
         m_fixture->switchAccount();

@@ -174,6 +174,21 @@ private Q_SLOTS:
                  50);
     }
 
+    void printsLongEntryWithItsLines()
+    {
+        const Tracker journal = newTracker(*templateTracker(u"journal"_s));
+        QVERIFY(store().saveTracker(journal));
+        const QString note =
+            u"Alpha"_s + u"\ndry\n"_s.repeated(200) + u"rain "_s.repeated(9797) + u"Finished"_s;
+        QVERIFY(
+            store().addEntry(unwrap(checkEntry({.recordedAt = QDate(2026, 3, 2), .note = note}, journal))));
+        const QString table = pagesOf({{journal.id}, m_march}).join(u'\f').section(u"Alpha"_s, -1);
+        QVERIFY(table.section(u'\f', 0, 0).count(u"dry") < 100); // Each has a line of its own.
+        QCOMPARE(table.count(u"rain"), 9797);
+        QVERIFY(table.contains(u"Finished"));
+        QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(journal.id)));
+    }
+
     void emojiIsNeverBlank_data()
     {
         QTest::addColumn<QString>("text");

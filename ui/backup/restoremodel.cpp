@@ -1,5 +1,6 @@
 #include "ui/backup/restoremodel.h"
 
+#include "models/entry/fieldtext.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
@@ -55,9 +56,9 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
         return int(isSelected ? Qt::Checked : Qt::Unchecked);
     }
     if (role == Qt::DisplayRole)
-        return text(index).replace(u'\n', u" · "_s);
+        return noteExcerpt(text(index)).replace(u'\n', u" · "_s);
     if (role == Qt::ToolTipRole)
-        return plainToolTip(text(index));
+        return plainToolTip(noteExcerpt(text(index)));
     return {};
 }
 

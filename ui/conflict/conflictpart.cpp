@@ -1,5 +1,6 @@
 #include "ui/conflict/conflictpart.h"
 
+#include "sync/internal/text.h"
 #include "ui/presentation/entrytext.h"
 
 namespace daybook {
@@ -48,6 +49,33 @@ QStringList titledFields(const RecordConflict &conflict, QStringList names)
         return isSameTracker || recordFieldTitle(conflict.collection, name).isEmpty();
     });
     return names;
+}
+
+/// Returns the note of \p side. If all versions are long, omits most of the start and the end that they
+/// share, so that the user finds the difference.
+QString differingPassage(const RecordConflict &conflict, const Fields &side)
+{
+    constexpr qsizetype contextLength = 100;
+    const auto noteOf = [](const Fields &fields) { return fields.get<QString>(u"note"_s); };
+    const QString local = noteOf(*conflict.local);
+    const QString note = noteOf(side);
+    qsizetype start = local.size();
+    qsizetype end = local.size();
+    qsizetype minLength = local.size();
+    for (const QString &other : {noteOf(*conflict.remote), noteOf(conflict.base.value_or(*conflict.local))}) {
+        const auto differsAt = std::mismatch(local.begin(), local.end(), other.begin(), other.end());
+        const auto endsAt = std::mismatch(local.rbegin(), local.rend(), other.rbegin(), other.rend());
+        start = std::min<qsizetype>(start, differsAt.first - local.begin());
+        end = std::min<qsizetype>(end, endsAt.first - local.rbegin());
+        minLength = std::min(minLength, other.size());
+    }
+    if (minLength <= maximumNoteCodePoints)
+        return note;
+    end = std::max<qsizetype>(std::min(end, minLength - start) - contextLength, 0);
+    start = std::max<qsizetype>(start - contextLength, 0);
+    // A cut can split a surrogate pair.
+    const QString passage = removeUnstorableCharacters(note.chopped(end).sliced(start));
+    return (start > 0 ? u"…"_s : QString()) + passage + (end > 0 ? u"…"_s : QString());
 }
 
 } // namespace
@@ -110,9 +138,12 @@ QString ConflictPart::text(const RecordConflict &conflict, const Fields &side, c
         const QStringList member = path + names;
         return fieldText(definitionText(side, member[1], member.value(2), locale), locale);
     }
+    Fields shown = side;
+    if (holdsEntries(conflict.collection) && names.contains(u"note"))
+        shown.set(u"note"_s, differingPassage(conflict, side));
     QStringList lines;
     for (const QStringList titled = titledFields(conflict, names); const QString &name : titled)
-        lines += recordFieldText(conflict.collection, side, name, trackers, locale);
+        lines += recordFieldText(conflict.collection, shown, name, trackers, locale);
     return lines.join(u'\n');
 }
 

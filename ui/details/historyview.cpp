@@ -1,5 +1,6 @@
 #include "ui/details/historyview.h"
 
+#include "models/entry/fieldtext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -106,11 +107,11 @@ void HistoryView::populate()
     for (const Revision &revision : std::as_const(m_revisions)) {
         const auto [icon, reason] = describeRevisionReason(revision.reason);
         const QString heading = tr("%1 (%2)").arg(reason, timeText(revision.replacedAt, now));
-        auto *item =
-            new QStandardItem(themedIcon(icon, Severity::Muted),
-                              heading + QLatin1Char('\n') +
-                                  recordText(m_current.collection, revision.fields, m_trackers, locale())
-                                      .replace(QLatin1Char('\n'), u" · "_s));
+        auto *item = new QStandardItem(
+            themedIcon(icon, Severity::Muted),
+            heading + QLatin1Char('\n') +
+                noteExcerpt(recordText(m_current.collection, revision.fields, m_trackers, locale()))
+                    .replace(QLatin1Char('\n'), u" · "_s));
         item->setEditable(false);
         m_model->appendRow(item);
     }

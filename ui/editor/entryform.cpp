@@ -12,6 +12,8 @@
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
+#include <limits>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -26,6 +28,7 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
 {
     m_inputs->setTracker(defaultTracker());
     m_note->setObjectName(u"quickEntryNote"_s);
+    m_note->setMaxLength(std::numeric_limits<int>::max()); // A long text is refused instead of being cut.
     m_note->setAccessibleName(fieldTitle(u"note"_s));
     m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
     m_time->setObjectName(u"quickEntryTime"_s);
@@ -50,7 +53,7 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     connect(m_journalEdit, &QPlainTextEdit::textChanged, this, [this] {
         m_inputs->message().clear();
         if (m_journalId)
-            Q_EMIT journalTextChanged(*m_journalId, m_journalEdit->toPlainText());
+            Q_EMIT journalTextChanged(*m_journalId, m_journalEdit->text());
     });
 }
 
@@ -113,7 +116,7 @@ EntryForm::Draft EntryForm::draft() const
     QMap<QString, QString> texts = m_inputs->texts();
     if (m_inputs->label() == m_defaultLabel)
         texts.remove(u"label"_s);
-    return {texts, m_note->text(), time, m_journalEdit->toPlainText()};
+    return {texts, m_note->text(), time, m_journalEdit->text()};
 }
 
 void EntryForm::showDraft(const Draft &draft)
@@ -130,7 +133,7 @@ void EntryForm::showDraft(const Draft &draft)
 
 void EntryForm::submit(const QString &values, const QString &label)
 {
-    showDraft({.journalText = m_journalEdit->toPlainText()}); // Or clear() would lose the text.
+    showDraft({.journalText = m_journalEdit->text()}); // Or clear() would lose the text.
     m_inputs->setTexts({{m_inputs->firstValueName(), values}, {u"label"_s, label}});
     save();
 }
@@ -173,7 +176,7 @@ bool EntryForm::hasJournalText() const { return !m_journalEdit->document()->isEm
 
 void EntryForm::save()
 {
-    const QString note = m_journalId ? m_journalEdit->toPlainText() : m_note->text();
+    const QString note = m_journalId ? m_journalEdit->text() : m_note->text();
     if (const auto entry = m_inputs->validate(m_time->recordedAt(), {{u"note"_s, note}}))
         Q_EMIT saveRequested(*entry);
 }

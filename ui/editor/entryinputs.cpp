@@ -659,7 +659,7 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     entry.recordedAt = *recordedAt;
     if (!applyDefaultValue(entry, otherTexts.value(u"note"_s)))
         return {};
-    const auto result = validateTexts(entry, otherTexts, locale());
+    const auto result = validateTexts(entry, otherTexts, locale(), shownTracker());
     if (!result)
         return showError(result.error().field, result.error().text);
 

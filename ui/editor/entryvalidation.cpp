@@ -1,6 +1,7 @@
 #include "ui/editor/entryvalidation.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/subjects/journal/notelimit.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
@@ -134,8 +135,11 @@ Result<Quantity, FieldError> validateValue(const TrackerField &field, const QStr
 }
 
 Result<EntryFields, FieldError> validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts,
-                                              const QLocale &locale)
+                                              const QLocale &locale, const Tracker &tracker)
 {
+    const QString note = removeUnstorableCharacters(texts.value(u"note"_s, entry.note));
+    if (const int limit = noteLimit(tracker, entry); !checkText(note, limit, u"note"))
+        return FieldError{excessLengthText(u"note"_s, note, limit), {}, u"note"_s};
     Fields fields = entry;
     for (const Field &field : entryCollection().fields) {
         if (!texts.contains(field.name))

@@ -26,9 +26,10 @@ Result<Quantity, FieldError> validateValue(const TrackerField &field, const QStr
 /// Returns \p entry with the optional fields in \p texts replaced, or the first error. The keys of \p texts
 /// are names in entryCollection().
 ///
-/// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
+/// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated. The limit
+/// of the note depends on \p tracker, and also applies to an unchanged note.
 Result<EntryFields, FieldError> validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts,
-                                              const QLocale &locale);
+                                              const QLocale &locale, const Tracker &tracker = {});
 
 /// Explains why \p name is too long for a tracker. Returns an empty string if it is not.
 QString trackerNameProblem(const QString &name);

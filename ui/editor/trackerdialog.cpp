@@ -83,8 +83,6 @@ QString TrackerDialog::describe(const Error &error)
 {
     if (error.code == duplicateTrackerName)
         return tr("Another tracker has this name. Choose a different name, or merge the two trackers.");
-    if (error.code == incompatibleTrackers)
-        return error.detail;
     if (error.kind == ErrorKind::InvalidValue)
         return tr("A value does not fit the tracker (%1). Correct it and try again.").arg(error.detail);
     if (error.kind == ErrorKind::Stale || error.kind == ErrorKind::NotFound)

@@ -4,9 +4,17 @@
 #include <QLocale>
 #include <QPainter>
 
+#include <limits>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+ValueEdit::ValueEdit(QWidget *parent) : QLineEdit(parent)
+{
+    // Some of these inputs take a note. By default, Qt cuts a pasted text after 32,767 code units.
+    setMaxLength(std::numeric_limits<int>::max());
+}
 
 void ValueEdit::setUnit(const QString &unit)
 {

@@ -12,7 +12,8 @@ class ValueEdit final : public QLineEdit
     Q_OBJECT
 
 public:
-    using QLineEdit::QLineEdit;
+    explicit ValueEdit(QWidget *parent = nullptr);
+    explicit ValueEdit(const QString &text) : ValueEdit() { setText(text); }
 
     void setUnit(const QString &unit);
     QSize sizeHint() const override;

@@ -187,7 +187,8 @@ void DayGridDialog::showRecorded(int row)
     const QDate day = m_firstDay.addDays(row);
     QStringList texts;
     for (const Entry &entry : m_readEntries({day, day}, maxTextsPerDay + 1))
-        texts += (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
+        texts += (readingsText(m_tracker, entry.fields, locale()) + u' ' +
+                  noteExcerpt(entry.fields.note).simplified())
                      .trimmed();
     if (texts.size() > maxTextsPerDay)
         texts.first() = u"…"_s;
@@ -278,8 +279,8 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
         const QString key = m_fields.at(column).key;
         entry.setValue(key, withTypedSign(m_tracker, key, *value));
     }
-    const auto result =
-        validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());
+    const auto result = validateTexts(
+        entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale(), m_tracker);
     if (!result)
         return showCellError(day, int(m_fields.size()), result.error().text);
     return *result;

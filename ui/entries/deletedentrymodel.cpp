@@ -1,6 +1,7 @@
 #include "ui/entries/deletedentrymodel.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/entry/fieldtext.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
@@ -31,14 +32,15 @@ QVariant DeletedEntryModel::data(const QModelIndex &index, int role) const
     const Revision &revision = m_entries->at(index.row()).revision;
     const QLocale locale;
     if (role == Qt::ToolTipRole)
-        return plainToolTip(recordText(entryCollection(), revision.fields, m_trackers, locale));
+        return plainToolTip(noteExcerpt(recordText(entryCollection(), revision.fields, m_trackers, locale)));
     switch (index.column()) {
     case EntryColumn: return headlineText(entryCollection(), revision.fields, m_trackers, locale);
     case TimeColumn: return recordedAtText(entryCollection(), revision.fields, locale);
     case DeletedColumn:
         return locale.toString(toUtcDateTime(revision.replacedAt).toLocalTime(), dateTimeFormat(locale));
     default:
-        return detailLines(entryCollection(), revision.fields, m_trackers, locale).join(u" · ").simplified();
+        return noteExcerpt(detailLines(entryCollection(), revision.fields, m_trackers, locale).join(u" · "))
+            .simplified();
     }
 }
 

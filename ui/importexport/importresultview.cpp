@@ -150,9 +150,9 @@ void ImportResultView::showEntries(const ImportReport &report)
         QStringList cells = {recordedAtText(entryCollection(), fields, locale()), tracker.title(),
                              previewValues(tracker, entry, locale())};
         for (const QString &name : textFieldNames())
-            cells += formatFieldValue(fields.value(name), locale()).simplified();
+            cells += noteExcerpt(formatFieldValue(fields.value(name), locale())).simplified();
         auto *item = new QTreeWidgetItem(m_entryList, cells);
-        item->setToolTip(item->columnCount() - 1, plainToolTip(entry.note));
+        item->setToolTip(item->columnCount() - 1, plainToolTip(noteExcerpt(entry.note)));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "ui/presentation/errortext.h"
 
+#include "models/tracker/tracker.h"
 #include "sync/internal/problemtext.h"
 
 #include <DaybookSync/Operation>
@@ -88,7 +89,8 @@ QString errorText(const Error &error)
     case ErrorKind::InvalidText:
         return ErrorText::tr("A field contains too much text. Shorten it and try again.");
     case ErrorKind::InvalidArgument:
-        if (error.code == "FILE_ERROR"_L1) // The detail consists of translated sentences.
+        // These details consist of translated sentences.
+        if (error.code == "FILE_ERROR"_L1 || error.code == incompatibleTrackers)
             return error.detail;
         return invalidArgumentText(error);
     case ErrorKind::NotFound: return ErrorText::tr("The entry no longer exists.");

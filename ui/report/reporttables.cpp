@@ -12,6 +12,8 @@
 #include "ui/presentation/theme.h"
 #include "ui/subjects/money/labelbudgettable.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace daybook {
@@ -267,12 +269,13 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
             table.rows[row].append({value ? formatGrouped(calculated.toField(), *value, locale) : QString()});
         }
     }
+    static const QRegularExpression spaces(uR"([^\S\n]+)"_s);
     const auto addTextColumn = [&](const QString &title, QString EntryFields::*text) {
         if (std::ranges::all_of(section.entries, &QString::isEmpty, text))
             return;
         table.columns.append({title});
         for (qsizetype row = 0; row < table.rows.size(); ++row)
-            table.rows[row].append({(section.entries[row].*text).simplified()});
+            table.rows[row].append({(section.entries[row].*text).trimmed().replace(spaces, u" "_s)});
     };
     addTextColumn(ReportTables::tr("Label"), &EntryFields::label);
     if (includesNotes)

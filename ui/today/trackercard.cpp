@@ -297,7 +297,7 @@ void TrackerCard::submit()
                         defaultValueOn(m_tracker, m_summary.today));
     else if (!parseValues(m_typedFor, valuesText(), fields, locale()))
         return explainInvalidInput();
-    const auto entry = validateTexts(fields, texts, locale());
+    const auto entry = validateTexts(fields, texts, locale(), m_tracker);
     if (!entry)
         return showError(entry.error().text);
     Q_EMIT addRequested(*entry);

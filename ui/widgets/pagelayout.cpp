@@ -77,7 +77,7 @@ QStringList PageTextStyle::wrap(const QString &text, qreal width) const
 {
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    QTextLayout layout(text, font());
+    QTextLayout layout(QString(text).replace(u'\n', QChar::LineSeparator), font());
     layout.setTextOption(option);
     layout.beginLayout();
     QStringList lines;

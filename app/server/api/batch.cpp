@@ -42,7 +42,7 @@ Decoded<RecordOperation> parseOperation(const Route &route, const ServerRequest 
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
         return validationFailed({{u"/path"_s, u"must be the path of an operation on a record"_s}});
-    if (request.body.size() > maxRequestBodyBytes)
+    if (request.body.size() > maxRequestBodyBytes && route.collection.maximumBytes == coreRecordBytes)
         return Problem{ProblemCode::PayloadTooLarge, u"The body of this operation is too large."_s};
     return parseRecordOperation(route.collection, *type, route.recordId, request, body);
 }
@@ -146,9 +146,12 @@ Batch::executeElements(const std::vector<std::optional<ServerResponse>> &rejecti
     std::vector<OperationResult> outcomes;
     QSet<RecordId> failedRecords;
     ResponseBudget budget;
+    bool isFull = false;
     for (const Element &element : m_elements) {
         const auto &operation = element.operation;
-        if (budget.isExhausted())
+        // A conflict returns the stored record, whose size is not known yet.
+        isFull = isFull || budget.isExhausted(operation ? operation->collection.maximumBytes : 0);
+        if (isFull)
             outcomes.push_back({batchFullResponse()});
         else if (const auto &rejection = rejections[outcomes.size()])
             outcomes.push_back({*rejection});

@@ -99,14 +99,16 @@ std::optional<Problem> checkPhoneChange(const std::optional<StoredRecord> &recor
 
 RecordController::RecordController(TransactionExecutor &executor, const Schema &schema,
                                    Authenticator &authenticator, const Clock &clock,
-                                   IdempotencyGate::Retention retention, qint64 quotaBytes, Metrics &metrics,
-                                   TimerThread &timer, ChangeFeed &changes)
+                                   IdempotencyGate::Retention retention, qint64 quotaBytes,
+                                   OperationCheck check, Metrics &metrics, TimerThread &timer,
+                                   ChangeFeed &changes)
     : m_executor(executor),
       m_schema(schema),
       m_authenticator(authenticator),
       m_clock(clock),
       m_retention(retention),
       m_quotaBytes(quotaBytes),
+      m_check(check),
       m_metrics(metrics),
       m_timer(timer),
       m_changes(changes)

@@ -20,7 +20,7 @@ class RecordController
 public:
     RecordController(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
                      const Clock &clock, IdempotencyGate::Retention retention, qint64 quotaBytes,
-                     Metrics &metrics, TimerThread &timer, ChangeFeed &changes);
+                     OperationCheck check, Metrics &metrics, TimerThread &timer, ChangeFeed &changes);
 
     void handleOperation(OperationType type, const Route &route, const ServerRequest &request,
                          ResponseCallback respond);
@@ -68,7 +68,7 @@ private:
                                  ResponseCallback respond);
     IdempotencyGate gate(Transaction &transaction, const Actor &actor) const
     {
-        return {transaction, m_schema, actor.id, m_clock.now(), m_retention, quotaOf(actor)};
+        return {transaction, m_schema, actor.id, m_clock.now(), m_retention, quotaOf(actor), m_check};
     }
     qint64 quotaOf(const Actor &actor) const { return actor.quotaBytes.value_or(m_quotaBytes); }
 
@@ -78,6 +78,7 @@ private:
     const Clock &m_clock;
     const IdempotencyGate::Retention m_retention;
     const qint64 m_quotaBytes;
+    const OperationCheck m_check;
     Metrics &m_metrics;
     TimerThread &m_timer;
     InFlightKeys m_inFlight;

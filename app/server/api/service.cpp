@@ -12,6 +12,7 @@
 #include "app/server/webhooks/webhookrepository.h"
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/internal/protocol/configmessages.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <QFile>
 #include <QUuid>
@@ -60,6 +61,7 @@ struct Service::Private
     ServerResponse configResponse() const;
 
     const ServiceOptions options;
+    const QByteArray recordLimits = encodeRecordLimits(options.schema);
     const Clock &clock;
     Metrics metrics;
     Authenticator authenticator;
@@ -85,8 +87,8 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
       executor(std::move(opened)),
       changes(*executor, options.schema, authenticator, timer),
       recordController(*executor, options.schema, authenticator, clock,
-                       {options.responseRetention, options.tombstoneRetention}, options.quotaBytes, metrics,
-                       timer, changes),
+                       {options.responseRetention, options.tombstoneRetention}, options.quotaBytes,
+                       options.checkOperation, metrics, timer, changes),
       accounts(*executor, authenticator, clock),
       accountController(*executor, authenticator, accounts, clock, options.registrationOpen,
                         options.signUpsPerHour)
@@ -167,6 +169,12 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     if (!routed)
         return respond(routed.error());
     const Route &matched = *routed;
+    if (!d->recordLimits.isEmpty()) {
+        respond = [limits = d->recordLimits, next = std::move(respond)](ServerResponse response) {
+            response.headers.emplaceBack(header::recordLimits, limits);
+            next(std::move(response));
+        };
+    }
     switch (matched.endpoint) {
     case Endpoint::SignUp: return d->accountController.signUp(request, std::move(respond));
     case Endpoint::DeleteAccount: return d->deleteAccount(request, std::move(respond));

@@ -3,6 +3,7 @@
 #include "app/server/auth/storedcredential.h"
 #include "app/server/common/metrics.h"
 #include "app/server/common/request.h"
+#include "app/server/records/idempotencygate.h"
 #include "app/server/records/recorddraft.h"
 #include "app/server/storage/database.h"
 #include "app/server/webhooks/httpclient.h"
@@ -28,11 +29,12 @@ struct ServiceOptions
     /// The collections whose records are validated, and that the change feed has by default. The service also
     /// stores collections that are not listed here.
     Schema schema;
-    DraftDecoder decodeEntry;         ///< serves `POST /v1/entries`, if set
-    DraftDecoder decodeReading;       ///< serves `POST /v1/readings`, if set
-    DraftDecoder decodePhoneEntry;    ///< serves `POST` and `PUT` at `/v1/phone/entries`, if set
-    PhoneReader listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set
-    PhoneReader readPhoneOverview;    ///< serves `GET /v1/phone/overview`, if set
+    OperationCheck checkOperation = nullptr; ///< applies to every write of a record, if set
+    DraftDecoder decodeEntry;                ///< serves `POST /v1/entries`, if set
+    DraftDecoder decodeReading;              ///< serves `POST /v1/readings`, if set
+    DraftDecoder decodePhoneEntry;           ///< serves `POST` and `PUT` at `/v1/phone/entries`, if set
+    PhoneReader listPhoneDefinitions;        ///< serves `GET /v1/phone/definitions`, if set
+    PhoneReader readPhoneOverview;           ///< serves `GET /v1/phone/overview`, if set
     /// The responses to `GET /phone/{file}` by file name. The empty name is the start page.
     QMap<QString, ServerResponse> webApp;
     std::optional<ServerResponse> startPage; ///< the response to `GET /`

@@ -5,7 +5,7 @@
 namespace daybook::server {
 namespace {
 
-constexpr qsizetype budgetBytes = 900'000;
+constexpr qsizetype budgetBytes = 980'000;
 constexpr qsizetype budgetValues = maximumJsonValues - 3000;
 // Upper bounds for the IDs, timestamps and headers that accompany the JSON of an element.
 constexpr qsizetype elementOverheadBytes = 500;
@@ -37,6 +37,9 @@ void ResponseBudget::add(const QByteArray &json)
     m_values += maxJsonValueCount(json) + elementOverheadValues;
 }
 
-bool ResponseBudget::isExhausted() const { return m_bytes > budgetBytes || m_values > budgetValues; }
+bool ResponseBudget::isExhausted(qsizetype nextBytes) const
+{
+    return m_bytes + nextBytes > budgetBytes || m_values > budgetValues;
+}
 
 } // namespace daybook::server

@@ -20,7 +20,7 @@ struct HttpLimits
     std::size_t maxUriBytes = 2 * 1024;
     std::size_t maxHeaderBytes = 8 * 1024; ///< including the request line
     std::size_t maxBodyBytes = maxRequestBodyBytes;
-    std::size_t maxBatchBytes = maximumBatchBytes; ///< replaces maxBodyBytes for `POST /v1/batch`
+    std::size_t maxBatchBytes = maximumBatchBytes; ///< replaces maxBodyBytes for batches and entries
     std::size_t maxLargeBodies = 100;              ///< concurrent bodies over maxBodyBytes
     std::size_t maxLargeResponses = 300;           ///< unsent responses over maxBodyBytes
     std::chrono::milliseconds requestTimeout = std::chrono::seconds(10); ///< to receive a whole request

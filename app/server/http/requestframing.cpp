@@ -56,8 +56,12 @@ std::string_view originForm(std::string_view target)
 std::size_t bodyLimit(std::string_view received, const HttpLimits &limits)
 {
     const std::string_view target = originForm(requestTarget(received));
-    const bool isBatch = target.substr(0, target.find('?')) == path::batch;
-    return isBatch ? limits.maxBatchBytes : limits.maxBodyBytes;
+    const std::string_view route = target.substr(0, target.find('?'));
+    // With escapes, a character of a journal entry takes up to 12 bytes.
+    const bool isLarge = route == path::batch || route == path::readings ||
+                         route.starts_with(path::phoneEntries) ||
+                         route.starts_with("/v1/collections/entries/");
+    return isLarge ? limits.maxBatchBytes : limits.maxBodyBytes;
 }
 
 HeaderScan scanHeader(std::string_view received, const HttpLimits &limits)

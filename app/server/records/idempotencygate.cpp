@@ -75,13 +75,14 @@ RecordOperation placeholderOperation(const QByteArray &operationId)
 } // namespace
 
 IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
-                                 Retention retention, qint64 quotaBytes)
+                                 Retention retention, qint64 quotaBytes, OperationCheck check)
     : m_transaction(transaction),
       m_records(transaction, schema, actorId),
       m_actorId(actorId),
       m_now(now),
       m_retention(retention),
-      m_quotaBytes(quotaBytes)
+      m_quotaBytes(quotaBytes),
+      m_check(check)
 {
 }
 
@@ -127,6 +128,10 @@ OperationResult IdempotencyGate::execute(const RecordOperation &operation,
         return {problemResponse(*problem)};
     }
     m_records.lock();
+    if (const auto invalid = m_check ? m_check(operation, m_records) : std::nullopt) {
+        releaseClaim(operation.id);
+        return {problemResponse(*invalid)};
+    }
     const bool isFull = isOverQuota();
     Decoded<OperationResult> outcome = isFull && operation.request.type != OperationType::Delete
                                            ? quotaExceededProblem()

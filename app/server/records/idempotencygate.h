@@ -6,6 +6,10 @@
 
 namespace daybook::server {
 
+/// Checks a new \p operation against the other \p records of its account.
+using OperationCheck = std::optional<Problem> (*)(const RecordOperation &operation,
+                                                  const RecordRepository &records);
+
 /// Ensures that each operation of an account is executed at most once.
 ///
 /// The gate claims an idempotency record, executes the operation and stores the response, all in the caller's
@@ -23,9 +27,9 @@ public:
     };
 
     /// While the account stores \p quotaBytes or more, new creates and updates fail with QuotaExceeded, and
-    /// no rejection is stored. A quota of 0 means no limit.
+    /// no rejection is stored. A quota of 0 means no limit. A problem from \p check is not stored either.
     IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
-                    Retention retention, qint64 quotaBytes);
+                    Retention retention, qint64 quotaBytes, OperationCheck check = nullptr);
     ~IdempotencyGate();
     Q_DISABLE_COPY_MOVE(IdempotencyGate)
 
@@ -75,6 +79,7 @@ private:
     const Instant m_now;
     const Retention m_retention;
     const qint64 m_quotaBytes;
+    const OperationCheck m_check;
     bool m_isBatch = false;
     QSet<QByteArray> m_unusedClaims; ///< the packed IDs that beginBatch() has claimed for execute()
     std::vector<SqlValue> m_completedRows;

@@ -149,10 +149,11 @@ ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped
     ChangedRecords changed;
     ResponseBudget budget;
     while (rows.next()) {
-        changed.hasMore = std::ssize(changed.records) == limit || budget.isExhausted();
+        const QByteArray fields = rows.bytes(0);
+        changed.hasMore = std::ssize(changed.records) == limit || budget.isExhausted(fields.size());
         if (changed.hasMore)
             break;
-        budget.add(rows.bytes(0));
+        budget.add(fields);
         changed.records.push_back(recordFromRow(rows));
     }
     return changed;

@@ -3,6 +3,9 @@
 #include "app/server/trackers/entryrequest.h"
 #include "app/server/trackers/phonerequests.h"
 #include "app/server/trackers/readingrequest.h"
+#include "models/subjects/journal/notelimit.h"
+#include "models/tracker/trackerlist.h"
+#include "models/tracker/trackerrecord.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -69,10 +72,30 @@ ServerResponse startPageResponse()
     return browserResponse("text/html; charset=utf-8", policy, page);
 }
 
+/// Rejects a long note outside a journal. A tracker that the server lacks may be a journal that is still to
+/// arrive.
+std::optional<Problem> checkEntryNote(const RecordOperation &operation, const RecordRepository &records)
+{
+    const Fields &fields = operation.request.fields;
+    if (operation.collection.name != entryCollection().name ||
+        fields.get<QString>(u"note"_s).size() <= maximumNoteCodePoints)
+        return {};
+    const EntryFields entry = EntryFields::from(fields);
+    const std::optional<StoredRecord> stored = records.find(entry.trackerId);
+    const bool isKnown = stored && !stored->deleted && stored->collection.name == trackerCollection().name;
+    if (!isKnown && entry.trackerId != defaultTracker().id)
+        return {};
+    const Tracker tracker = isKnown ? decodeTracker(stored->toRecord()) : defaultTracker();
+    if (const Result<void> checked = checkNoteLength(tracker, entry); !checked)
+        return validationFailed({{u"/fields/note"_s, checked.error().detail}});
+    return {};
+}
+
 } // namespace
 
 void addDaybookEndpoints(ServiceOptions &options)
 {
+    options.checkOperation = checkEntryNote;
     options.decodeEntry = decodeEntryRequest;
     options.decodeReading = decodeReadingRequest;
     options.decodePhoneEntry = decodePhoneEntry;

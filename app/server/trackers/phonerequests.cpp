@@ -5,6 +5,7 @@
 #include "models/calendar/accountsettings.h"
 #include "models/checks/checkedentry.h"
 #include "models/conversion/version2tracker.h"
+#include "models/subjects/journal/notelimit.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
@@ -244,7 +245,9 @@ Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneV
     const Tracker tracker = granted.trackers().forId(entry.trackerId);
     if (!granted.contains(tracker))
         return validationFailed({{u"/tracker"_s, u"is not available to this phone"_s}});
-    Tracker shown{.id = tracker.id};
+    if (const Result<void> fits = checkNoteLength(tracker, entry); !fits)
+        return validationFailed({{u"/note"_s, fits.error().detail}});
+    Tracker shown{.id = tracker.id, .declaredSubject = tracker.declaredSubject};
     for (const PhoneValue &value : values)
         shown.fields += shownField(tracker, value);
     const Result<CheckedEntry> checked = checkEntry(entry, shown);
@@ -256,7 +259,9 @@ Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneV
         if (isOnFormerScale(granted.trackers(), tracker, value))
             entry.values[value.fieldKey].unit = u"/%1"_s.arg(value.scale);
     }
-    return CompletedDraft{granted.trackers().followMerges(entry)};
+    // A long entry stays in its journal if that has been merged into another kind of tracker.
+    const EntryFields moved = granted.trackers().followMerges(entry);
+    return CompletedDraft{checkNoteLength(granted.trackers().forId(moved.trackerId), moved) ? moved : entry};
 }
 
 RecordDraft readPhoneEntry(ObjectReader &members)
@@ -266,7 +271,7 @@ RecordDraft readPhoneEntry(ObjectReader &members)
     const QString tracker = members.text("tracker");
     EntryFields entry{.trackerId = RecordId::fromString(tracker).value_or(Version2Tracker::idOf(tracker)),
                       .recordedAt = readEntryTime(members),
-                      .note = members.optionalText("note", maximumNoteCodePoints),
+                      .note = members.optionalText("note", maximumJournalCodePoints),
                       .label = members.optionalText("label", maximumLabelCodePoints),
                       .isConfirmed = members.optionalBoolean("confirmed")};
     QList<PhoneValue> values;

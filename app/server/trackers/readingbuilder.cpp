@@ -1,6 +1,7 @@
 #include "app/server/trackers/readingbuilder.h"
 
 #include "models/checks/checkedentry.h"
+#include "models/subjects/journal/notelimit.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
@@ -64,6 +65,8 @@ Decoded<CompletedDraft> ReadingBuilder::complete(EntryFields entry) const
     entry.values = m_values;
     entry = m_trackers.followMerges(entry);
     const Tracker target = entry.trackerId == m_tracker.id ? m_tracker : m_trackers.forId(entry.trackerId);
+    if (const Result<void> fits = checkNoteLength(target, entry); !fits)
+        return validationFailed({{u"/note"_s, fits.error().detail}});
 
     Tracker withFormerUnits = target;
     for (TrackerField &field : withFormerUnits.fields) {

@@ -105,7 +105,7 @@ ReadingRequest readReadingRequest(ObjectReader &members)
         (request.trackerName.isEmpty() || std::ranges::any_of(request.trackerName, isControl)))
         members.reject("tracker", u"must not be empty or contain control characters"_s);
     request.values = readValues(members);
-    entry.note = members.optionalText("note", maximumNoteCodePoints);
+    entry.note = members.optionalText("note", maximumJournalCodePoints);
     if (const Result<Decimal> value = toRoundedDecimal(members.any("value")))
         request.value = *value;
     else if (members.any("value") || (request.values.isEmpty() && entry.note.isEmpty()))

@@ -83,12 +83,14 @@ export function entryRow(entry, {session, today}, actions) {
   const values = joined(...formatValues(entry.tracker, content.values));
   const time = formatDayAndTime(content.recordedAt, today);
   const badge = badgeOf(entry);
+  // The style sheet shows two lines, but the browser would lay out the whole text.
+  const note = entry.state === 'rejected' ? content.note : content.note?.slice(0, 2000);
   const create = () => {
     const row = element('li', {className: 'row'},
       trackerIcon(tracker),
       element('div', {},
         element('strong', {}, tracker.name), ` ${values}`,
-        element('small', {className: 'note'}, joined(content.label, content.note)),
+        element('small', {className: 'note'}, joined(content.label, note)),
         element('small', {}, `${time} `, element('span', {className: 'badge'}, tr(badge))),
         error && element('small', {className: 'error'}, tr(error))),
       ...entryButtons(entry, `${tracker.name} ${values}, ${time}`, 'recent', actions));

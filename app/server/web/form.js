@@ -10,6 +10,7 @@ import {currentTimestamp, formatDayAndTime, formatValue, formatValues, hourMs, t
 
 const maxLabelCodePoints = 64;
 const maxNoteCodePoints = 2000;
+const maxJournalCodePoints = 50000;
 const maxLabelButtons = 6;
 const maxLeadMs = hourMs;
 
@@ -259,7 +260,7 @@ export class EntryForm {
       return number === undefined ? [] : {field: key, number, unit, scale};
     });
     const label = readText(labelInput, maxLabelCodePoints);
-    const note = readText(noteInput, maxNoteCodePoints);
+    const note = readText(noteInput, tracker.subject === 'journal' ? maxJournalCodePoints : maxNoteCodePoints);
     if (values.length === 0 && !note)
       reject(fieldInputs()[0], new Problem('empty'));
     const recordedAt = editedTime === undefined ? defaultTime : readEditedTime();

@@ -84,8 +84,12 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
 
     Tracker tracker = chooseTracker(series, fields, mapped, destination.name);
     destination.isGuessed = mapped.isGuessed && tracker.id == mapped.tracker.id;
-    if (!isDefined(tracker))
+    if (!isDefined(tracker)) {
         tracker = define(fields, tracker, series.latestIdentityTime);
+        // An export for spreadsheets does not say which tracker is a journal.
+        if (series.hasLongNotes && tracker.declaredSubject.isEmpty() && unit.isEmpty())
+            tracker.declaredSubject = u"journal"_s;
+    }
     if (!assign(fields, tracker, destination)) {
         if (fields.size() > maximumTrackerFields)
             m_report.ask(

@@ -240,6 +240,8 @@ void ProfileReader::readRow(qint32 index)
         const RowTime &time = *times[i];
         RowEntry &entry = m_entries.emplaceBack(entryAt(time, index));
         entry.series = seriesFor(row, m_parser.layouts()[i], values[i]);
+        if (i == 0 && firstTexts.get<QString>(u"note"_s).toUcs4().size() > maximumNoteCodePoints)
+            m_series[entry.series].hasLongNotes = true;
         entry.layout = qint16(i);
         entry.isNegated = i == 0 && *isNegated;
         if (time.laterTime) {

@@ -46,6 +46,7 @@ struct SourceSeries
     qint64 entryCount = 0;
     DateRange days = {};
     Instant latestIdentityTime = {}; ///< see RowEntry::identityTime()
+    bool hasLongNotes = false; ///< only a journal can take them; set only if ImportProfile::importsNotes
 };
 
 /// Locates the part of a row that becomes one entry. It is small, because a table can have millions of them.

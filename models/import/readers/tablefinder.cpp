@@ -408,16 +408,35 @@ Result<CsvLayout> findTables(const CsvDocument &document, QChar separator, const
                               progress);
 }
 
+/// Returns the start of \p text. It does not end within a quoted cell, whose lines would look like rows.
+static QString separatorSample(const QString &text)
+{
+    constexpr qsizetype maxCellSize = 250'000; // A journal entry fits, also with doubled quotation marks.
+    const QString sample = text.left(separatorSampleSize + maxCellSize);
+    bool isQuoted = false;
+    for (qsizetype i = 0; i < sample.size(); ++i) {
+        if (sample[i] == u'"')
+            isQuoted = !isQuoted;
+        else if (i >= separatorSampleSize && !isQuoted)
+            return sample.left(i);
+    }
+    return isQuoted ? sample.left(separatorSampleSize) : sample;
+}
+
 QChar detectSeparator(const QString &text)
 {
+    const QString sample = separatorSample(text);
     QChar best;
-    std::tuple<bool, qsizetype, qsizetype> bestScore;
+    std::tuple<bool, qsizetype, bool, qsizetype> bestScore;
     for (const QChar separator : {u',', u';', u'\t', u'|'}) {
-        const CsvDocument document(text.left(separatorSampleSize), separator);
+        const CsvDocument document(sample, separator);
         const CsvLayout layout = *findTables(document, separator);
         const bool hasHeader = std::ranges::any_of(layout.tables, &Table::hasHeader);
         const qsizetype width = layout.tables.isEmpty() ? 0 : layout.tables.first().header.size();
-        const auto score = std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount, width);
+        // The rows of a journal have no numbers, and its texts can have many separators.
+        const bool hasDates = hasHeader && layout.tables.first().hasDatedRows();
+        const auto score =
+            std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount, hasDates, width);
         if (best.isNull() || score > bestScore) {
             best = separator;
             bestScore = score;

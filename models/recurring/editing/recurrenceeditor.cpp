@@ -4,6 +4,7 @@
 #include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
+#include "sync/internal/text.h"
 
 namespace daybook {
 
@@ -53,6 +54,7 @@ Result<void> RecurrenceEditor::saveRecurrence(Tracker tracker, Recurrence rule)
     // A rule can be ended even if its values no longer fit the tracker.
     if (EntryFields &entry = rule.terms.last().entry; isNew || entry != previous->terms.constLast().entry) {
         entry.recordedAt = day;
+        TRY(checkText(entry.note, maximumNoteCodePoints, u"note")); // A rule is short, also in a journal.
         TRY_ASSIGN(const CheckedEntry checked, checkEntry(entry, tracker));
         entry = checked.fields();
     }

@@ -42,6 +42,19 @@ private Q_SLOTS:
         QVERIFY(!labels().contains(fieldTitle(u"tracker"_s)));
     }
 
+    void showsWhereLongNotesDiffer()
+    {
+        const QString text = u"It rains. "_s.repeated(2000);
+        RecordConflict conflict = editConflict();
+        conflict.base->set(u"note"_s, QString(text + text));
+        conflict.local->set(u"note"_s, QString(text + u"Tea. "_s + text));
+        conflict.remote->set(u"note"_s, QString(text + u"Coffee. "_s + text));
+        open(conflict);
+        const QStringList notes = optionTexts().last(2);
+        QVERIFY(notes.first().contains(u"Tea") && notes.last().contains(u"Coffee"));
+        QVERIFY(notes.first().size() < 300);
+    }
+
     void showsDateOfEntry()
     {
         open(editConflict());

@@ -142,6 +142,23 @@ private Q_SLOTS:
         QVERIFY(editor.text().isEmpty() && editor.messageWidget()->text().isEmpty());
     }
 
+    void showsOnlyStartOfLongEntry()
+    {
+        Tracker journal = simple("Journal");
+        journal.declaredSubject = QStringLiteral("journal");
+        for (int number = 0; number < 3; ++number) {
+            Entry written = entry(number);
+            written.fields.trackerId = journal.id;
+            written.fields.note = u"It rains. "_s.repeated(number == 1 ? 5000 : 200);
+            putEntry(written);
+        }
+        m_model->setTrackers(listOf({journal}));
+        m_model->setFilter({.trackerId = journal.id});
+        WAIT_VERIFY(!m_model->isLoading() && m_table->rowHeight(1) > 200);
+        QVERIFY(m_table->rowHeight(1) < 2 * m_table->rowHeight(0));
+        QVERIFY(m_model->index(1, Columns::Note).data().toString().size() <= 2001);
+    }
+
     void showsJournalAsFeed()
     {
         Tracker journal = simple("Journal");

@@ -191,6 +191,23 @@ private Q_SLOTS:
         QCOMPARE(stored, quantity("6", "km"));
     }
 
+    void cardTakesLongestJournalEntry()
+    {
+        TrackerCard card;
+        card.setTracker(predefined(u"journal"_s, QLocale(QLocale::German)), {});
+        QString stored;
+        connect(&card, &TrackerCard::addRequested, this,
+                [&stored](const EntryFields &fields) { stored = fields.note; });
+        auto *input = childNamed<QLineEdit>(card, "cardInput");
+        const QString longest = u"rain\ntoday"_s.repeated(5000);
+        input->insert(longest + u'x');
+        QTest::keyClick(input, Qt::Key_Return);
+        QVERIFY(stored.isEmpty());
+        input->backspace();
+        QTest::keyClick(input, Qt::Key_Return);
+        QVERIFY(stored == longest);
+    }
+
     void cardRecordsPartialFillUp()
     {
         TrackerCard card;

@@ -1,5 +1,6 @@
 #include "ui/subjects/journal/journaldelegate.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/items/entrytablemodel.h"
 #include "ui/widgets/painting.h"
 
@@ -31,6 +32,16 @@ QString journalHeading(const QModelIndex &index)
     const bool isRepeated =
         index.row() > 0 && fullTextBeside(index.siblingAtRow(index.row() - 1), EntryTableModel::Day) == day;
     return isRepeated ? QString() : day;
+}
+
+/// Returns the note of \p index, or the start of a long one.
+QString journalText(const QModelIndex &index)
+{
+    const QString note = index.data(Qt::AccessibleTextRole).toString();
+    const QString excerpt = noteExcerpt(note);
+    if (excerpt == note)
+        return note.trimmed();
+    return excerpt.trimmed() + u'\n' + JournalDelegate::tr("(Double-click to read the whole entry.)");
 }
 
 QString journalDetails(const QModelIndex &index)
@@ -96,7 +107,7 @@ JournalDelegate::Parts JournalDelegate::layOut(const QStyleOptionViewItem &optio
         place(parts.heading.isEmpty() ? 0 : QFontMetrics(journalHeadingFont(option.font)).height());
     parts.details = journalDetails(index);
     parts.detailsRect = place(parts.details.isEmpty() ? 0 : lineHeight);
-    if (const QString note = index.data(Qt::AccessibleTextRole).toString().trimmed(); !note.isEmpty()) {
+    if (const QString note = journalText(index); !note.isEmpty()) {
         QFont font = option.font;
         font.setStrikeOut(index.data(Qt::FontRole).value<QFont>().strikeOut()); // The deletion is pending.
         parts.note = &noteLayout(note, font, width);

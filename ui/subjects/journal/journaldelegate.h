@@ -9,7 +9,8 @@
 namespace daybook {
 
 /// Paints a whole entry of a journal in the note column of EntryTableView: the date if the row above has
-/// another one, a line with the time, the values and the label, and the wrapped paragraphs of the note.
+/// another one, a line with the time, the values and the label, and the wrapped paragraphs of the
+/// noteExcerpt().
 class JournalDelegate final : public QAbstractItemDelegate
 {
     Q_OBJECT
@@ -21,7 +22,7 @@ public:
                const QModelIndex &index) const override;
     /// Returns the height that the entry needs in the width of the rectangle of \p option.
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
-    /// Shows no tooltip, because the cell has the whole text.
+    /// Shows no tooltip, because the cell has the same text.
     bool helpEvent(QHelpEvent *, QAbstractItemView *, const QStyleOptionViewItem &,
                    const QModelIndex &) override
     {

@@ -2,6 +2,7 @@
 
 #include "models/entry/entry.h"
 #include "models/entry/fieldtext.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QLabel>
@@ -29,6 +30,14 @@ JournalEdit::JournalEdit(QWidget *parent) : QPlainTextEdit(parent), m_lengthLabe
             &JournalEdit::updateHeight, Qt::QueuedConnection);
 }
 
+QString JournalEdit::text() const
+{
+    return document()
+        ->toRawText()
+        .replace(QChar::ParagraphSeparator, u'\n')
+        .replace(QChar::LineSeparator, u'\n');
+}
+
 void JournalEdit::resizeEvent(QResizeEvent *event)
 {
     QPlainTextEdit::resizeEvent(event);
@@ -37,11 +46,14 @@ void JournalEdit::resizeEvent(QResizeEvent *event)
 
 void JournalEdit::updateLength()
 {
-    const auto length = static_cast<int>(toPlainText().toUcs4().size());
-    const bool isNearLimit = length > maximumNoteCodePoints * 3 / 4;
-    m_lengthLabel->setText(tr("%L1 of at most %L2 characters").arg(length).arg(maximumNoteCodePoints));
-    m_lengthLabel->setForegroundRole(length > maximumNoteCodePoints ? QPalette::Text
-                                                                    : QPalette::PlaceholderText);
+    const auto length = static_cast<int>(text().toUcs4().size());
+    const bool isNearLimit = length > maximumJournalCodePoints * 3 / 4;
+    m_lengthLabel->setText(tr("%L1 of at most %L2 characters").arg(length).arg(maximumJournalCodePoints));
+    QPalette colors;
+    colors.setColor(
+        m_lengthLabel->foregroundRole(),
+        severityColor(length > maximumJournalCodePoints ? Severity::Error : Severity::Normal, palette()));
+    m_lengthLabel->setPalette(colors);
     if (isNearLimit != m_lengthLabel->isHidden())
         return;
     m_lengthLabel->setVisible(isNearLimit);

@@ -163,8 +163,10 @@ void TestBatch::rejectsInvalidElementIndividually_data()
     row("missing body", R"({"operationId":"k","method":"POST","path":"/v1/collections/entries/records"})",
         "\"k\"", "MALFORMED_JSON");
     row("body is not an object", R"({"operationId":"k",)" + post + "[]}", "\"k\"", "VALIDATION_FAILED");
-    row("oversized body", R"({"operationId":"k",)" + post + '"' + QByteArray(64 * 1024, 'x') + "\"}", "\"k\"",
-        "PAYLOAD_TOO_LARGE");
+    row("oversized body",
+        R"({"operationId":"k",)" + QByteArray(post).replace("entries", "tasks") + '"' +
+            QByteArray(64 * 1024, 'x') + "\"}",
+        "\"k\"", "PAYLOAD_TOO_LARGE");
     row("unknown path", R"({"operationId":"k","method":"POST","path":"/v1/nowhere"})", "\"k\"", "NOT_FOUND");
     row("unsupported method",
         R"({"operationId":"k","method":"PATCH","path":"/v1/collections/entries/records"})", "\"k\"",

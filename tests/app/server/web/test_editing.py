@@ -28,6 +28,18 @@ class EditingTest(PhoneTestCase):
         self.phone.expect_idle()
         self.expect_synced()
 
+    def test_journal_entry_has_50000_characters(self):
+        self.add_trackers(Journal='--template journal')
+        self.phone.type('Journal')
+        self.phone.evaluate(r'Object.assign(note, {value: "😀 비\n글".repeat(10000) + "x"})'
+                            '.dispatchEvent(new Event("input", {bubbles: true}))')
+        self.phone.tap('#save')
+        self.assertTrue(self.phone.shows('#note'))
+        self.phone.press(Keys.BACKSPACE)
+        self.phone.save()
+        self.phone.expect_badges('synced')
+        self.assertTrue(self.computer.entries()[0]['note'] == '😀 비\n글' * 10000)
+
     def test_edit_changes_single_digit(self):
         self.record_synced(71.5)
         self.phone.tap('#entries .edit')
