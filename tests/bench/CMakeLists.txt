@@ -10,6 +10,7 @@ add_executable(daybook-bench
   httpload.cpp httpload.h
   idlebenchmark.cpp
   importbenchmark.cpp
+  journalbenchmark.cpp
   latencybenchmark.cpp
   leasebenchmark.cpp
   linkbenchmark.cpp

@@ -56,6 +56,7 @@ Result<QList<ReportRow>> measureStatistics(const QDir &folder, const Scale &scal
 Result<QList<ReportRow>> measureCommands(const QDir &folder, const Scale &scale);        ///< P13
 Result<QList<ReportRow>> measureUpgrade(const QDir &folder, const Scale &scale);         ///< P14
 Result<QList<ReportRow>> measureRelatedRecords(const QDir &folder, const Scale &scale);  ///< P15
+Result<QList<ReportRow>> measureLongEntries(const QDir &folder, const Scale &scale);     ///< P16
 Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 Result<QList<ReportRow>> measureSlowLink(const QDir &folder, const Scale &scale);        ///< L3

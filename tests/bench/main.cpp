@@ -61,6 +61,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         {"P13", measureCommands},
         {"P14", measureUpgrade},
         {"P15", measureRelatedRecords},
+        {"P16", measureLongEntries},
         {"L1", measureClientLatencies},
         {"L2", measureServerLatencies},
         {"L3", measureSlowLink},

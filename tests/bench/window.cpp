@@ -1,4 +1,4 @@
-// Usage: daybook-bench-window empty | FOLDER
+// Usage: daybook-bench-window empty | [TRACKER-ID] FOLDER
 //
 // Exits after the first paint of an empty window, or of the main window with the entries in FOLDER.
 
@@ -57,7 +57,7 @@ int showEmptyWindow()
     return QApplication::exec();
 }
 
-int showEntries(const ProfilePaths &folder)
+int showEntries(const ProfilePaths &folder, const std::optional<RecordId> &trackerId)
 {
     SystemClock clock;
     SystemRandom random;
@@ -84,7 +84,8 @@ int showEntries(const ProfilePaths &folder)
     ViewState state;
     state.account = *account;
     window.state().setStatus(state);
-    window.pages().activatePage({Destination::Page::AllEntries});
+    window.pages().activatePage(trackerId ? Destination::forTracker(*trackerId)
+                                          : Destination{Destination::Page::AllEntries});
     auto *table = window.findChild<QTableView *>();
     if (table == nullptr || model.rowCount() == 0)
         return fail(QStringLiteral("the window has no rows to paint"));
@@ -100,8 +101,9 @@ int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     const QStringList arguments = QApplication::arguments();
-    if (arguments.size() != 2)
-        return fail(QStringLiteral("usage: daybook-bench-window empty | FOLDER"));
-    return arguments.at(1) == QLatin1String("empty") ? showEmptyWindow()
-                                                     : showEntries(ProfilePaths(arguments.at(1)));
+    if (arguments.size() != 2 && arguments.size() != 3)
+        return fail(QStringLiteral("usage: daybook-bench-window empty | [TRACKER-ID] FOLDER"));
+    return arguments.at(1) == QLatin1String("empty")
+               ? showEmptyWindow()
+               : showEntries(ProfilePaths(arguments.last()), RecordId::fromString(arguments.at(1)));
 }
