@@ -51,6 +51,14 @@ QString totalTitle(TrackerKind kind, const TrackerField &field)
     return field.type == FieldType::CheckMark ? FigureText::tr("Days checked") : FigureText::tr("Total");
 }
 
+/// Returns false if the readings of one period cannot stand for it. See "Change" in statistics.md.
+bool haveComparableMeans(const Bucket &current, const Bucket &previous)
+{
+    constexpr int maxDayRatio = 5;
+    const auto [fewer, more] = std::minmax(current.recordedDays, previous.recordedDays);
+    return previous.coverage >= Rational(1, 2) && more <= fewer * maxDayRatio;
+}
+
 } // namespace
 
 Figure *findFigure(QList<Figure> &figures, QStringView id)
@@ -112,7 +120,7 @@ QList<Figure> FigureBuilder::measurementFigures() const
     }
     if (hasSeveral && headlineFields(m_tracker).size() == 1 && m_fields.first().type != FieldType::Rating)
         figures << range();
-    if (m_statistics.previous)
+    if (m_statistics.previous && haveComparableMeans(m_statistics.overall, *m_statistics.previous))
         figures << change(*m_statistics.previous, &FieldStatistics::mean, FigureText::tr("Change"));
     return figures;
 }
@@ -318,7 +326,11 @@ Figure FigureBuilder::changeOfTotal(const Bucket &previous) const
     const Figure unknown{u"change"_s, FigureText::tr("Change"), unknownFigure()};
     if (m_tracker.kind != TrackerKind::Meter) {
         const Bucket compared = m_statistics.previousToDate.value_or(previous);
-        return isKnown(compared) ? change(compared, &FieldStatistics::total, unknown.title) : unknown;
+        // A stray early entry starts the history before the user has begun to record.
+        constexpr int maxDayRatio = 10;
+        const bool wasInUse = m_statistics.overall.recordedDays <= compared.recordedDays * maxDayRatio;
+        return isKnown(compared) && wasInUse ? change(compared, &FieldStatistics::total, unknown.title)
+                                             : unknown;
     }
     // Some days can stand for their month, but a season cannot stand for its year.
     constexpr int maxMonthDays = 31;

@@ -49,6 +49,8 @@ Bucket DailySeries::bucket(const DateRange &days) const
         WideSum elapsedSum;
         for (auto day = m_days.lower_bound(days.from); day != m_days.end() && day->first <= days.to; ++day) {
             tally.add(day->second[field]);
+            if (field == 0 && day->second[field].count > 0)
+                ++bucket.recordedDays;
             if (day->first <= m_history.to)
                 elapsedSum.add(day->second[field].sum);
         }

@@ -79,6 +79,7 @@ struct Bucket
     qint64 count = 0;                   ///< the number of readings of the field that has the most
     QList<FieldStatistics> fields = {}; ///< by field
     std::optional<Cost> cost = {};      ///< of a meter, for the time that the readings cover
+    qint64 recordedDays = 0;            ///< the days with a value of the first field; not for meters
 
     bool operator==(const Bucket &) const = default;
 };

@@ -469,6 +469,33 @@ private Q_SLOTS:
             now 03-10T20:00
             daily 03-01 03-10 12
             month change => Change: +€20.00)");
+        row("mood", "a year is not compared with its preceding day", R"(
+            daily 2025-03-01 03-01 3
+            now 03-01T20:00
+            recent average change => Average: 3)");
+        row("sleep", "a year is not compared with a stray early entry", R"(
+            add 2023-01-01 6:00
+            add 2024-06-01 6:00
+            daily 2025-12-01 03-01 7:00
+            now 03-01T20:00
+            recent change =>)");
+        row("weight", "a year of rare readings is not compared with its preceding day", R"(
+            add 2025-03-01 80
+            add 2025-09-01 75
+            add 03-01 70
+            recent change =>)");
+        row("sleep", "the first night of a month is not compared with a month", R"(
+            daily 02-01 02-28 7:00
+            add 03-01 8:00
+            month change =>
+            now 03-10T20:00
+            daily 03-02 03-10 8:00
+            month change => Change: +1:00)");
+        row("money", "a year is not compared with a stray early payment", R"(
+            add 2023-01-01 5
+            add 2024-06-01 5
+            daily 2025-12-01 02-28 10
+            recent change =>)");
         row("gas", "a winter is not compared with a year", R"(
             add 2025-02-20 0
             add 2025-03-02 60
