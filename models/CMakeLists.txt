@@ -131,6 +131,7 @@ add_library(daybook_formats STATIC
   import/planning/fieldunits.cpp import/planning/fieldunits.h
   import/planning/importcontext.h
   import/planning/importplan.cpp import/planning/importplan.h
+  import/planning/namecolumn.cpp import/planning/namecolumn.h
   import/planning/notation.cpp import/planning/notation.h
   import/planning/profilebinding.cpp import/planning/profilebinding.h
   import/planning/profileeditor.cpp import/planning/profileeditor.h

@@ -314,7 +314,7 @@ Result<void> RowMatcher::deriveIds(const Progress &progress)
     for (const ImportPlan::Part &part : m_plan.parts()) {
         QList<IdScope> scopes;
         for (const SeriesDestination &destination : part.destinations)
-            scopes.emplaceBack(destination.trackerId);
+            scopes += destination.idScopes.value(0, IdScope(destination.trackerId));
         for (const RowEntry &entry : part.reader->entries()) {
             if (m_ids.size() % lookUpSize == 0)
                 TRY(progress.report({.fraction = double(m_ids.size()) / double(total)}));
@@ -380,7 +380,9 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
         for (qsizetype i = start; i < std::min(start + lookUpSize, entryCount()); ++i) {
             if (m_outcomes[i] != Outcome::New)
                 continue;
-            const QList<IdScope> &scopes = origins[rowAt(i).destination().trackerId];
+            const SeriesDestination &destination = rowAt(i).destination();
+            const QList<IdScope> &scopes =
+                destination.idScopes.isEmpty() ? origins[destination.trackerId] : destination.idScopes;
             for (const IdScope &scope : scopes) {
                 ids += scope.apply(scopes.first().apply(m_ids[i]));
                 rows += i;

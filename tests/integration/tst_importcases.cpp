@@ -14,6 +14,35 @@ private Q_SLOTS:
     void fillsFieldsOfDestination_data()
     {
         QTest::addColumn<QString>("script");
+        row("each drug gets a medication", R"x(
+            file 1.csv: Date,Medication,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 12:00,Betamine,2|2026-02-14 08:05,Alphazol,1|2026-02-14 21:00,Betamine,2
+            file 2.csv: Date,Medication,Dose|2026-02-15 09:00,Gammarol,3|2026-02-14 21:00,Betamine,2|2026-02-15 08:00,Alphazol,1
+            A: tracker add Medication --template medication
+            A: import FOLDER/1.csv --tracker Medication --accept => added: 4,
+            B: import FOLDER/1.csv --template medication --accept => added: 4,
+            AB: stats Alphazol --json => "exactTotal": "2"
+            AB: stats Betamine --json => "exactTotal": "4"
+            B: delete NEWEST
+            A: import FOLDER/1.csv --tracker Medication --accept => added: 0,
+            B: import FOLDER/1.csv --template medication --accept => added: 0,
+            AB: import FOLDER/1.csv --accept => added: 0,
+            AB: import FOLDER/2.csv --accept => added: 2,
+            AB: import FOLDER/2.csv --tracker Betamine --accept => added: 0,
+            AB: tracker list --json => ("subject": "medication".*){3})x");
+        row("two drugs that one tracker has received are known", R"x(
+            file 1.csv: Date,Medication,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 12:00,Betamine,2
+            B: import FOLDER/1.csv --template medication --accept --role 2=note => added: 2,
+            B: import FOLDER/1.csv --tracker Medication --accept => added: 0,
+            B: tracker add Alphazol --template medication
+            B: import FOLDER/1.csv --tracker Alphazol --accept => added: 0,)x");
+        row("a column of unknown texts can name drugs", R"x(
+            file 1.csv: Date,Lek,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 08:00,Betamine,2|2026-02-14 08:05,Alphazol,1
+            file 2.csv: Date,Reason,Dose|2026-02-13 08:00,Headache,1|2026-02-13 12:00,Back,2|2026-02-14 08:05,Headache,1
+            AB exits 2: import FOLDER/1.csv --template medication --accept => own tracker.*--role 2=tracker
+            A: import FOLDER/1.csv --template medication --accept --role 2=tracker => added: 3,
+            A: stats Alphazol --json => "exactTotal": "2"
+            B: import FOLDER/2.csv --template medication --accept --role 2=note => added: 3,
+            B: stats Medication --json => "exactTotal": "4")x");
         row("a score is no duration", R"x(
             file 1.csv: Date,Score,Asleep (min),Awake (min)|2026-02-14,82,450,31|2026-02-15,67,375,58
             file 2.csv: Date,Score,Asleep (min),Awake (min)|2026-02-16,90,495,22

@@ -82,9 +82,10 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
     if (!conversionBetween(unit, firstUnit) && !isSameUnit(unit, firstUnit))
         destination.name = fitTrackerName(destination.name, u" (%1)"_s.arg(unit));
 
-    Tracker tracker = chooseTracker(series, fields, mapped, destination.name);
+    Tracker tracker = mapping.hasTrackerPerName ? trackerForName(series, fields, mapped.tracker, destination)
+                                                : chooseTracker(series, fields, mapped, destination.name);
     destination.isGuessed = mapped.isGuessed && tracker.id == mapped.tracker.id;
-    if (!isDefined(tracker)) {
+    if (!isDefined(tracker) && !mapping.hasTrackerPerName) {
         tracker = define(fields, tracker, series.latestIdentityTime);
         // An export for spreadsheets does not say which tracker is a journal.
         if (series.hasLongNotes && tracker.declaredSubject.isEmpty() && unit.isEmpty())
@@ -214,6 +215,36 @@ Tracker DestinationPlanner::chooseTracker(const SourceSeries &series, const Sour
             return general;
     }
     return trackerNamed(series.name.isEmpty() ? name : series.name, fields);
+}
+
+/// Returns the defined or new tracker for a series of applyNameColumn(), and sets the scopes of \p
+/// destination.
+///
+/// The rows have the ids that they would have in \p mapped, where Daybook 3.0 imports all of them. Another
+/// import can have been mapped to any tracker of that subject.
+Tracker DestinationPlanner::trackerForName(const SourceSeries &series, const SourceFields &fields,
+                                           const Tracker &mapped, SeriesDestination &destination)
+{
+    const Subject &subject = subjectOf(mapped);
+    const QString name = series.name.isEmpty() ? mapped.name : destination.name;
+    Tracker own = resolve(fitTrackerName(m_options.trackers.value(destination.name, name).trimmed()));
+    if (!isDefined(own)) {
+        Tracker created = mapped.id.isNull() ? mapped : subject.templates(QLocale()).constFirst().tracker;
+        // A scope must belong to a tracker, so the first name gets the id of the chosen template.
+        const bool takesTemplateId = mapped.id.isNull() && m_scopeId.isNull();
+        created.name = takesTemplateId ? mapped.name : own.name;
+        const QString ownName = own.name;
+        own = define(fields, created, series.latestIdentityTime);
+        own.name = ownName;
+    }
+    if (m_scopeId.isNull())
+        m_scopeId = mapped.id.isNull() ? own.id : mapped.id;
+    destination.idScopes.emplaceBack(m_scopeId);
+    for (const Tracker &other : m_trackers.all()) {
+        if (other.id != m_scopeId && &subjectOf(other) == &subject)
+            destination.idScopes.emplaceBack(other.id);
+    }
+    return own;
 }
 
 /// Returns the tracker that has the title or the id \p name, or else a tracker without an id.

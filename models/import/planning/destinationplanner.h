@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/importedid.h"
 #include "models/import/planning/tablemapper.h"
 #include "models/import/profile/profilereader.h"
 
@@ -22,6 +23,8 @@ struct SeriesDestination
     RecordId trackerId = {};
     QList<Target> fields = {};
     bool isGuessed = false; ///< neither the user nor the name of the series has selected the tracker
+    /// If not empty, replaces the scope of the tracker. New rows get the first, and known rows can have any.
+    QList<IdScope> idScopes = {};
 };
 
 /// Creates the trackers and the fields that the series of a file need, and checks that each field suits its
@@ -57,6 +60,8 @@ private:
     static SourceFields describe(const SourceSeries &series, const TableMapping &mapping, int index);
     Tracker chooseTracker(const SourceSeries &series, const SourceFields &fields, const MappedTracker &mapped,
                           const QString &name);
+    Tracker trackerForName(const SourceSeries &series, const SourceFields &fields, const Tracker &mapped,
+                           SeriesDestination &destination);
     Tracker resolve(const QString &name) const;
     bool isDefined(const Tracker &candidate) const;
     bool fits(const SourceFields &fields, const Tracker &candidate) const;
@@ -81,6 +86,7 @@ private:
     QHash<QString, RecordId> m_plannedIds; ///< by folded title
     QHash<QString, QString> m_firstUnits;  ///< by the name of the series
     QString m_soleName;                    ///< the series that ImportOptions::tracker has received
+    RecordId m_scopeId;                    ///< see trackerForName()
 };
 
 } // namespace daybook

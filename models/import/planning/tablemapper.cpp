@@ -2,6 +2,7 @@
 
 #include "models/import/parsers/unitspelling.h"
 #include "models/import/planning/fieldmapper.h"
+#include "models/import/planning/namecolumn.h"
 #include "models/import/planning/notation.h"
 #include "models/import/planning/profilebinding.h"
 #include "models/import/planning/profileeditor.h"
@@ -136,13 +137,15 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     updatePlaceholder();
     if (m_result.origin == Origin::Suggested)
         dateByDuration();
-    if (m_profile.identity == identifyingParts(m_profile.columns))
-        m_profile.identity.clear();
 
     described.roles = m_profile.roles(m_columns.size());
     for (const ColumnSummary &column : std::as_const(m_columns))
         described.numberCounts += column.hasValues() || column.hasTicks() ? int(column.numbersPerCell) : 0;
     askAboutColumns(described);
+    ask(applyNameColumn(m_result, m_table, m_index, m_columns, m_context.trackers));
+    described.roles = m_profile.roles(m_columns.size());
+    if (m_profile.identity == identifyingParts(m_profile.columns))
+        m_profile.identity.clear();
     if (m_result.isUsable)
         completeForFile();
     addNotices(described);

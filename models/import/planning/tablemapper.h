@@ -34,6 +34,7 @@ struct TableMapping
     bool isUsable = true; ///< false if the table has no dates, or no values for its destination
     QString variant = {}; ///< see ConfirmedProfile::variant
     QStringList notices = {};
+    bool hasTrackerPerName = false; ///< see applyNameColumn()
 };
 
 /// Chooses the profile and the destinations for one table, and applies the user's corrections. See

@@ -87,9 +87,11 @@ class MedicationSubject final : public Subject
 
 public:
     MedicationSubject()
-        : Subject({.name = u"medication"_s,
-                   .hasPortions = true,
-                   .valueRules = {{ValueRule::NearEarlierValues, isDose}}})
+        : Subject(
+              {.name = u"medication"_s,
+               .hasPortions = true,
+               .valueRules = {{ValueRule::NearEarlierValues, isDose}},
+               .importRules = {.nameHeaders = u"m[eé]di[ck]|drug|pill|arznei|präparat|f[aá]rmac|name|약"_s}})
     {
     }
 

@@ -1,0 +1,90 @@
+#include "models/import/planning/namecolumn.h"
+
+#include "models/subjects/subject.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+QString nameHeadersOf(const Tracker &tracker) { return traitsOf(tracker).importRules.nameHeaders; }
+
+/// Returns a tracker with ImportRules::nameHeaders that a cell of \p column names.
+std::optional<Tracker> trackerNamedIn(const ColumnSummary &column, const TrackerList &trackers)
+{
+    for (auto text = column.texts.keyBegin(); text != column.texts.keyEnd(); ++text) {
+        if (auto tracker = findDestination(trackers, *text); tracker && !nameHeadersOf(*tracker).isEmpty())
+            return tracker;
+    }
+    return {};
+}
+
+void separateByName(TableMapping &mapping, ColumnRule &names, const MappedTracker &destination)
+{
+    names.role = ColumnRole::Tracker;
+    for (ColumnRule &rule : mapping.profile.columns) {
+        if (isValueRole(rule.role))
+            rule.series = trackerPlaceholder;
+    }
+    mapping.trackers.insert(trackerPlaceholder, destination);
+    mapping.hasTrackerPerName = true;
+}
+
+} // namespace
+
+std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table &table, int index,
+                                              const QList<ColumnSummary> &columns,
+                                              const TrackerList &trackers)
+{
+    ImportProfile &profile = mapping.profile;
+    if (profile.series().size() != 1)
+        return {};
+    const MappedTracker destination = mapping.trackers.value(profile.series().constFirst());
+    const QString headers = nameHeadersOf(destination.tracker);
+
+    // The user has chosen the column, now or for an earlier file. The name must be a part of the row's id.
+    const auto chosen = std::ranges::find(profile.columns, ColumnRole::Tracker, &ColumnRule::role);
+    if (chosen != profile.columns.end()) {
+        const bool identifiesRow = std::ranges::any_of(profile.identity, [&chosen](const ColumnRule &rule) {
+            return rule.role == ColumnRole::Note && rule.headers == chosen->headers;
+        });
+        if (!identifiesRow)
+            return {};
+        if (!headers.isEmpty())
+            separateByName(mapping, *chosen, destination);
+        else if (const auto known = trackerNamedIn(columns.at(chosen->column), trackers))
+            separateByName(mapping, *chosen, {*known});
+        return {};
+    }
+    if (headers.isEmpty() || mapping.origin != TableMapping::Origin::Suggested)
+        return {};
+
+    const QRegularExpression nameHeader(headers, QRegularExpression::CaseInsensitiveOption);
+    std::optional<ImportQuestion> question;
+    for (ColumnRule &rule : profile.columns) {
+        const ColumnSummary column = columns.value(rule.column);
+        if (rule.role != ColumnRole::Note || mapping.choices.value(rule.column).role ||
+            column.texts.size() < 2 || column.maxLength > maximumTrackerNameCodePoints ||
+            column.isNamed({Term::Note}))
+            continue;
+        if (column.name.name.contains(nameHeader) || trackerNamedIn(column, trackers)) {
+            separateByName(mapping, rule, destination);
+            return {};
+        }
+        if (question || column.filled < column.rowCount || column.texts.size() == column.filled)
+            continue;
+        const QString choice = ColumnIndex{index, rule.column}.toString();
+        question = {ImportQuestion::Topic::Role,
+                    TableMapper::tr(
+                        "The column “%1” has texts such as “%2” and “%3”. Does each need its own tracker?")
+                        .arg(table.titleOf(rule.column), column.texts.firstKey(), column.texts.lastKey()),
+                    {{TableMapper::tr("Use Separate Trackers"), u"role"_s, choice + u"=tracker"_s},
+                     {TableMapper::tr("Keep as Notes"), u"role"_s, choice + u"=note"_s}}};
+    }
+    return question;
+}
+
+} // namespace daybook
