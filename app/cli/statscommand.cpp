@@ -6,6 +6,7 @@
 #include "models/figures/omissiontext.h"
 #include "models/figures/targettext.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerview.h"
@@ -302,6 +303,16 @@ struct StatsArguments
     bool isNextDay = false;
 };
 
+QJsonObject habitMeansJson(const HabitMeans &means)
+{
+    const auto groupJson = [](const HabitMeans::Group &group) {
+        return QJsonObject{{"days"_L1, group.dayCount}, {"mean"_L1, statsNumber(group.mean())}};
+    };
+    return {{"habit"_L1, means.isHabitFirst ? "first"_L1 : "second"_L1},
+            {"done"_L1, groupJson(means.done)},
+            {"notDone"_L1, groupJson(means.notDone)}};
+}
+
 Result<ExitCode> runComparison(const CommandContext &context, const StatsArguments &arguments,
                                const ReadingQuery &query, const TrackerList &trackers, const DateRange &range)
 {
@@ -325,9 +336,13 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
         rows.append(QStringList{day, formatExact(comparison.first.field, pair.first, QLocale::c()),
                                 formatExact(comparison.second.field, pair.second, QLocale::c())});
     }
-    const QString table = pairs.isEmpty() ? QString() : alignedTable(rows);
-    return context.console.printResult({{"days"_L1, pairs.size()}, {"pairs"_L1, pairs}},
-                                       table + toSingleLine(comparison.sentence()) + u'\n');
+    QJsonObject json{{"days"_L1, pairs.size()}, {"pairs"_L1, pairs}};
+    if (const auto means = HabitMeans::from(comparison))
+        json["means"_L1] = habitMeansJson(*means);
+    QString text = pairs.isEmpty() ? QString() : alignedTable(rows);
+    for (const QString &line : comparisonLines(comparison, QLocale::c()))
+        text += toSingleLine(line) + u'\n';
+    return context.console.printResult(json, text);
 }
 
 QString irregularReadingWarning(const Tracker &tracker, const IrregularReading &irregular)

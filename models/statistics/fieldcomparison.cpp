@@ -11,6 +11,7 @@ DayValues DayValues::from(const Tracker &tracker, const TrackerStatistics &stati
     if (result.isMeter)
         return result;
     const bool isMean = isAveraged(statistics.tracker.kind);
+    result.isMeasurement = isMean;
     const QList<Bucket> &buckets = statistics.buckets;
     std::optional<qsizetype> dayAfterEntry;
     for (qsizetype current = 0; current < buckets.size(); ++current) {
@@ -32,7 +33,10 @@ DayValues DayValues::from(const Tracker &tracker, const TrackerStatistics &stati
 QString DayValues::titleOf(const Tracker &tracker, const TrackerField &field)
 {
     const bool isOnlyField = tracker.visibleFields().size() + tracker.shownCalculatedFields().size() == 1;
-    return isOnlyField ? tracker.title() : tracker.title() + u" · "_s + tracker.uniqueNameOf(field);
+    // The name of a journal does not describe its mood.
+    const bool needsName = field.type == FieldType::Rating && tracker.uniqueNameOf(field) != tracker.name;
+    return isOnlyField && !needsName ? tracker.title()
+                                     : tracker.title() + u" · "_s + tracker.uniqueNameOf(field);
 }
 
 QList<FieldComparison::Pair> FieldComparison::pairs() const

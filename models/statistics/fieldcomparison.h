@@ -31,11 +31,14 @@ struct DayValues
     /// If an amount has no entry for more days than this, these days are a pause instead of zeros.
     static constexpr int maxDaysWithoutEntry = 14;
 
-    QString title; ///< the tracker, and the field if the tracker has several
+    QString title; ///< the tracker, and the field if that is unclear
 
     TrackerField field;
     QMap<QDate, Rational> values = {}; ///< in the display unit
     bool isMeter = false;              ///< a meter has no values, because its days are interpolated
+    bool isMeasurement = false;        ///< also true for a daily total, such as sleep
+    /// Only for a habit: the days of `values` on which it was done, or avoided.
+    std::optional<QSet<QDate>> doneDays = {};
 
     /// Returns \p days of the first field of \p statistics. Omits the total of a partial day.
     ///

@@ -7,6 +7,7 @@
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
 #include "models/subjects/car/fillupreadings.h"
+#include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
 #include "sync/internal/textsearch.h"
@@ -273,7 +274,8 @@ Result<FieldComparison> ReadingQuery::comparison(const FieldComparisonRequest &r
         const Period period{{days.from.addDays(-margin), days.to.addDays(margin)}};
         TRY_ASSIGN(const auto computed,
                    statistics({side.trackerId, period, PeriodUnit::Day, side.fieldKey}, now));
-        return DayValues::from(trackers.forId(side.trackerId), computed, days);
+        const auto read = traitsOf(computed.tracker).hasCheckedDays ? habitDayValues : DayValues::from;
+        return read(trackers.forId(side.trackerId), computed, days);
     };
     TRY_ASSIGN(const DayValues first, valuesOf(request.first, 0));
     const int secondOffset = request.isNextDay ? 1 : 0;

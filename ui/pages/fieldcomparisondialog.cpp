@@ -1,5 +1,6 @@
 #include "ui/pages/fieldcomparisondialog.h"
 
+#include "models/subjects/habit/habitcomparison.h"
 #include "sync/internal/widgets/accessibility.h"
 #include "ui/chart/fieldcomparisonrenderer.h"
 #include "ui/pages/periodselector.h"
@@ -136,7 +137,8 @@ std::optional<FieldComparisonRequest> FieldComparisonDialog::request() const
 
 void FieldComparisonDialog::setResult(const Result<FieldComparison> &result)
 {
-    m_sentence->setText(result ? result->sentence() : readErrorText(result.error()));
+    m_sentence->setText(result ? comparisonLines(*result, locale()).join(u'\n')
+                               : readErrorText(result.error()));
     showCharts(result && !result->pairs().isEmpty() ? std::optional(*result) : std::nullopt);
     announce(this, m_sentence->text());
 }

@@ -3,6 +3,7 @@
 #include "models/calendar/datetimeformat.h"
 #include "models/figures/omissiontext.h"
 #include "models/figures/periodtext.h"
+#include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cumulativespending.h"
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -121,7 +122,8 @@ void ReportDocument::addComparison(const FieldComparison &comparison)
         });
         m_layout.addSpacing(16);
     }
-    for (const QString &line : reportText(12).wrap(comparison.sentence(), m_layout.contentRect().width() - 4))
+    const QString text = comparisonLines(comparison, m_locale).join(QChar::LineSeparator);
+    for (const QString &line : reportText(12).wrap(text, m_layout.contentRect().width() - 4))
         m_layout.addText(m_layout.allocate(18), line, reportText(12));
 }
 

@@ -5,16 +5,13 @@
 
 namespace daybook {
 
-namespace {
-
-/// \p field has the target of \p day. \p history lasts from the first entry to today.
 HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tracker,
                              const TrackerField &field, const DateRange &history)
 {
     if (isHabitToAvoid(tracker) && total.sign() > 0)
         return HabitDay::Missed;
-    if (isHabitToAvoid(tracker))
-        return day >= history.from && day < history.to ? HabitDay::Done : HabitDay::Open;
+    if (isHabitToAvoid(tracker) && day >= history.from && day < history.to)
+        return HabitDay::Done;
 
     const bool isDaily = field.hasPositiveMinimum() && targetUnitOn(day, tracker, field) == PeriodUnit::Day;
     const bool isBegun = total.sign() > 0;
@@ -27,8 +24,6 @@ HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tr
     const bool wasDue = isDaily && day >= history.from && day < history.to && !tracker.isExcused(day);
     return wasDue ? HabitDay::Missed : HabitDay::Open;
 }
-
-} // namespace
 
 Result<HabitDays> readHabitDays(ReadingSource &source, const TrackerView &habit, const Calendar &calendar,
                                 const DateRange &days, const DateRange &history)

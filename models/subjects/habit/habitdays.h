@@ -30,6 +30,10 @@ inline bool isHabitToAvoid(const Tracker &habit)
     return habit.visibleFields().constFirst().upperLimit() == Rational();
 }
 
+/// Returns the state of \p day. \p field has the target of that day, and \p history lasts from the first
+/// entry to today.
+HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tracker,
+                             const TrackerField &field, const DateRange &history);
 /// Reads the \p days of \p habit. \p history lasts from its first entry to today.
 Result<HabitDays> readHabitDays(ReadingSource &source, const TrackerView &habit, const Calendar &calendar,
                                 const DateRange &days, const DateRange &history);
