@@ -1,8 +1,9 @@
-// The commands for the dated settings of trackers: prices and skipped days.
+// The commands for the dated settings of trackers: prices, skipped days and pauses.
 
 #include "app/cli/commands.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/trackerformat.h"
+#include "models/subjects/habit/habitpause.h"
 
 namespace daybook {
 
@@ -125,6 +126,44 @@ Result<ExitCode> runSkip(const CommandContext &context, const SkipArguments &arg
                           });
 }
 
+struct PauseArguments
+{
+    QString tracker;
+    RangeArguments range;
+};
+
+Result<ExitCode> runPause(const CommandContext &context, const PauseArguments &arguments)
+{
+    const auto pause = [&arguments](Tracker &habit, const Present &present) -> Result<void> {
+        TRY_ASSIGN(const DateRange days, arguments.range.days(present));
+        if (days.to.isNull())
+            return Error{ErrorKind::InvalidArgument,
+                         u"A pause needs a last day. Add --to DATE or --period DATE."_s};
+        return pauseHabit(habit, {days.from.isValid() ? days.from : present.today(), days.to});
+    };
+    return changeSettings(context, arguments.tracker, pause);
+}
+
+Result<ExitCode> runResume(const CommandContext &context, const PauseArguments &arguments)
+{
+    const auto resume = [&arguments](Tracker &habit, const Present &present) -> Result<void> {
+        TRY_ASSIGN(const DateRange days, arguments.range.days(present));
+        const QDate from = days.from.isValid() ? days.from : present.today();
+        const QDate to = days.to.isValid() ? days.to : nextPause(habit, from).value_or(DateRange()).to;
+        return resumeHabit(habit, {from, to});
+    };
+    return changeSettings(context, arguments.tracker, resume);
+}
+
+void addPauseOptions(Command command, PauseArguments &arguments)
+{
+    addTrackerArgument(command, arguments.tracker);
+    const Option period =
+        addDateOption(command, "--period", "All days of this period", arguments.range.period);
+    addDateOption(command, "--from", "The first day (default: today)", arguments.range.from).excludes(period);
+    addDateOption(command, "--to", "The last day", arguments.range.to).excludes(period);
+}
+
 } // namespace
 
 void addTrackerSettingCommands(Command tracker)
@@ -157,6 +196,16 @@ void addTrackerSettingCommands(Command tracker)
     addTrackerArgument(skip, skips.tracker);
     skip.addArgument("DATE", "The day, such as 2026-05-01 or yesterday", skips.day, DateArgument::parseDay);
     skip.addFlag("--remove", "Count the day again", skips.removes);
+
+    const Command pause = tracker.addCommand(
+        "pause", "Skip a range of days of a habit",
+        {"Gym --to \"next friday\"", "Gym --from 2026-08-01 --to 2026-08-14"}, DateArgument::help);
+    addPauseOptions(pause, pause.setHandler(runPause));
+    const Command resume = tracker.addCommand(
+        "resume", "Count the paused days of a habit again", {"Gym", "Gym --period \"last week\""},
+        "Without --to or --period, ends the running pause, or else removes the next one.\n"
+        "Earlier days stay paused.");
+    addPauseOptions(resume, resume.setHandler(runResume));
 }
 
 } // namespace daybook

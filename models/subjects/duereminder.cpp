@@ -37,6 +37,9 @@ std::optional<DueReminder> Subject::dueReminder(const Tracker &tracker, const Tr
     if (!tracker.reminder)
         return {};
     const QDate today = EntryTime(now).day(dayStartHour);
+    // A time from before a pause would stay due until the next time.
+    if (traits.hasCheckedDays && tracker.skippedDays.contains(today))
+        return {};
     const Instant clock = clockOf(now);
     const QList<ReminderTime> times = tracker.reminder
                                           ->settle({today.addDays(-Reminder::maxGapDays), today},

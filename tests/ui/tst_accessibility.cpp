@@ -37,6 +37,7 @@
 #include "ui/recurring/recurrencelistdialog.h"
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
+#include "ui/subjects/habit/pausedialog.h"
 #include "ui/subjects/meter/tariffdialog.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 #include "ui/trackers/currencydialog.h"
@@ -491,6 +492,11 @@ private Q_SLOTS:
         add("unlikely entries", UnlikelyEntriesDialog::staticMetaObject, [](WindowFixture &f) {
             const UnusualValue value{UnusualValue::Reason::InFuture, pressure.fields[0], false, {}, {}};
             (new UnlikelyEntriesDialog(pressure, {{{{}, reading}, value}}, &f.window))->open();
+        });
+        add("pause", PauseDialog::staticMetaObject, [](WindowFixture &f) {
+            Tracker habit = testtrackers::simple("Walk");
+            habit.skippedDays = {QDate(2026, 3, 2)};
+            (new PauseDialog(habit, QDate(2026, 3, 1), &f.window))->open();
         });
         add("compare", FieldComparisonDialog::staticMetaObject, [](WindowFixture &f) {
             (new FieldComparisonDialog(systemClock(), f.window.state(), {}, &f.window))->open();

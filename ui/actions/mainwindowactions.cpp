@@ -130,6 +130,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                 Menus::tr("Limit the spending with a label, such as groceries"))),
       prices(createAction(window, "pricesAction", "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
+      pauseHabit(createAction(window, "pauseHabitAction", "", Menus::tr("Pau&se Habit…"),
+                              Menus::tr("Skip a range of days, or resume the habit"))),
       compare(createAction(window, "compareAction", "", Menus::tr("&Compare…"),
                            Menus::tr("See whether two fields vary together"))),
       resolveConflict(
@@ -312,6 +314,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
                                   !tracker->recurrences.isEmpty()));
     labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
     prices->setVisible(hasKind(TrackerKind::Meter));
+    pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
 }
 
 void MainWindowActions::updateForSelection(int count, const std::optional<AvailableActions> &available)

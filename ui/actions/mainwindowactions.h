@@ -57,6 +57,7 @@ struct MainWindowActions
     QAction *recurringEntries;
     QAction *labelBudgets;
     QAction *prices;
+    QAction *pauseHabit;
     QAction *compare;
     QAction *resolveConflict;
     QAction *retry;

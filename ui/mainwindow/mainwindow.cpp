@@ -303,8 +303,8 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addSeparator();
     m_actions.trackerMenu->addActions(m_trackerActions->currentTrackerActions());
     m_actions.trackerMenu->addSeparator();
-    m_actions.trackerMenu->addActions(
-        {m_actions.recurringEntries, m_actions.labelBudgets, m_actions.prices, m_actions.compare});
+    m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.labelBudgets, m_actions.prices,
+                                       m_actions.pauseHabit, m_actions.compare});
     connect(m_actions.labelBudgets, &QAction::triggered, this,
             [this] { m_trackerActions->editLabelBudgets(m_pages->entryPage().usedLabels()); });
     connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);

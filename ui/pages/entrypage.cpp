@@ -137,7 +137,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->addActions({m_actions.enterDays, m_actions.recurringEntries, m_actions.labelBudgets,
-                          m_actions.prices, m_actions.compare});
+                          m_actions.prices, m_actions.pauseHabit, m_actions.compare});
         menu->popup(m_moreButton->mapToGlobal(m_moreButton->rect().bottomLeft()));
     });
     connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);

@@ -1,6 +1,8 @@
 #include "app/controllers/entries/daycontroller.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/figures/periodtext.h"
+#include "models/subjects/habit/habitpause.h"
 #include "models/subjects/medication/store/doseeditor.h"
 #include "sync/internal/textsearch.h"
 #include "ui/chart/trackerchart.h"
@@ -8,6 +10,7 @@
 #include "ui/entries/daygriddialog.h"
 #include "ui/pages/entrypage.h"
 #include "ui/subjects/habit/habitcalendar.h"
+#include "ui/subjects/habit/pausedialog.h"
 #include "ui/subjects/medication/dosetable.h"
 
 #include <QAction>
@@ -17,6 +20,7 @@ namespace daybook {
 DayController::DayController(const ControllerContext &context) : m_context(context)
 {
     connect(context.actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
+    connect(context.actions.pauseHabit, &QAction::triggered, this, &DayController::openPauseDialog);
     const HabitCalendar *calendar = &context.pages.entryPage().chart().calendar();
     connect(calendar, &HabitCalendar::checkRequested, this, [this](QDate day, bool isChecked) {
         setChecked(m_context.pages.currentTracker(), day, isChecked,
@@ -142,6 +146,35 @@ void DayController::skip(QDate day, bool isSkipped)
         else
             tracker.skippedDays.remove(day);
         return store.saveTracker(tracker);
+    });
+}
+
+void DayController::openPauseDialog()
+{
+    const Tracker habit = m_context.pages.currentTracker();
+    m_pauseDialog.reset(new PauseDialog(habit, today(), &m_context.window));
+    connect(m_pauseDialog.get(), &PauseDialog::changeRequested, this,
+            [this, id = habit.id](const DateRange &days, bool isPaused) { setPaused(id, days, isPaused); });
+    m_pauseDialog->open();
+}
+
+void DayController::setPaused(const RecordId &habitId, const DateRange &days, bool isPaused)
+{
+    const auto edit = [habitId, days, isPaused](EntryStore &store) -> Result<void> {
+        TRY_ASSIGN(const TrackerList trackers, store.trackers());
+        Tracker habit = trackers.forId(habitId);
+        TRY(isPaused ? pauseHabit(habit, days) : resumeHabit(habit, days));
+        return store.saveTracker(habit);
+    };
+    m_context.edits.applyEdit(days.dayCount(), edit, [this, days, isPaused](const Result<void> &result) {
+        if (!result && m_pauseDialog)
+            return m_pauseDialog->showError(result.error());
+        m_pauseDialog.reset();
+        if (!m_context.edits.reportIfFailed(result))
+            return;
+        const QString text =
+            isPaused ? tr("The habit is paused: %1.") : tr("The habit is no longer paused: %1.");
+        m_context.message.showUndoable(text.arg(periodText({days})));
     });
 }
 

@@ -7,9 +7,10 @@
 namespace daybook {
 
 class DayGridDialog;
+class PauseDialog;
 
-/// Carries out the commands for whole days: the grid of past days, checking and
-/// skipping a day of a habit, and the doses of a day. Lives on the GUI thread.
+/// Carries out the commands for whole days: the grid of past days, and checking, skipping and pausing the
+/// days of a habit, and the doses of a day. Lives on the GUI thread.
 class DayController final : public QObject
 {
     Q_OBJECT
@@ -30,9 +31,12 @@ private:
     void uncheck(const Tracker &tracker, QDate day, const std::optional<QString> &label);
     QDate today() const;
     void skip(QDate day, bool isSkipped);
+    void openPauseDialog();
+    void setPaused(const RecordId &habitId, const DateRange &days, bool isPaused);
 
     const ControllerContext &m_context;
     DialogPointer<DayGridDialog> m_grid;
+    DialogPointer<PauseDialog> m_pauseDialog;
 };
 
 } // namespace daybook

@@ -66,8 +66,11 @@ QString revertedSkipText(const QList<RecordChange> &changes, UndoHistory::Direct
         return change.collection == recurrenceCollection().name && change.before && change.after &&
                differingFields(*change.before, *change.after) == QStringList{u"skipped"_s};
     };
-    if (changes.size() == 1 && skipsHabitDay(changes.first())) {
+    if (std::ranges::all_of(changes, skipsHabitDay)) {
         const bool isSkipped = changes.first().before.value_or(Fields()).contains(u"value"_s);
+        if (changes.size() > 1)
+            return isSkipped ? UndoController::tr("The days are paused again.")
+                             : UndoController::tr("The days are no longer paused.");
         return isSkipped ? UndoController::tr("The day is skipped again.")
                          : UndoController::tr("The day is no longer skipped.");
     }

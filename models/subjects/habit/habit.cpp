@@ -3,6 +3,7 @@
 #include "models/figures/periodtext.h"
 #include "models/statistics/targets.h"
 #include "models/subjects/habit/habitdays.h"
+#include "models/subjects/habit/habitpause.h"
 #include "models/subjects/subject.h"
 
 using namespace Qt::StringLiterals;
@@ -116,6 +117,17 @@ public:
     SummaryText describe(const Tracker &tracker, const TrackerSummary &summary,
                          const QLocale &locale) const override
     {
+        SummaryText text = describeProgress(tracker, summary, locale);
+        const auto pause = nextPause(tracker, summary.today);
+        if (pause && pause->from == summary.today && pause->to > summary.today)
+            text.when = text.line = tr("paused until %1").arg(dateText(pause->to, summary.today, locale));
+        return text;
+    }
+
+private:
+    static SummaryText describeProgress(const Tracker &tracker, const TrackerSummary &summary,
+                                        const QLocale &locale)
+    {
         const QString streak = periodCountText(tracker.targetPeriod, summary.streak);
         if (isHabitToAvoid(tracker))
             return {streak, tr("without it"), tr("%1 without it").arg(streak)};
@@ -129,7 +141,6 @@ public:
         return {tr("Streak: %1").arg(streak), text.line, text.line};
     }
 
-private:
     static QString daysText(const SetupEditor &setup)
     {
         if (setup.original.targetPeriod != PeriodUnit::Week)
