@@ -164,7 +164,8 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
     constexpr int maxNotes = 1000;
     constexpr int maxEntries = 20'000; // Finding the notes takes a second pass over the entries.
     QList<EntryNote> notes;
-    if (statistics.overall.count > maxEntries)
+    // In a journal, every entry would have a mark.
+    if (statistics.overall.count > maxEntries || statistics.tracker.countsNotes)
         return notes;
     const EntryFilter filter{.trackerId = statistics.tracker.id,
                              .from = statistics.overall.range.from,

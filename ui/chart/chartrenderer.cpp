@@ -130,7 +130,14 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
     else if (areIntegers)
         scale = AxisScale::Integer;
     const int maxTicks = std::clamp(static_cast<int>(m_plot.height() / (m_lineHeight * 1.6)) + 1, 3, 8);
-    return valueAxisTicks(lowest, highest, scale, maxTicks, m_locale);
+    QList<AxisTick> ticks = valueAxisTicks(lowest, highest, scale, maxTicks, m_locale);
+    // Round steps would extend a low chart of a rating from 1 to 5 to the points 0 and 6.
+    if (m_data.definition(0).type == FieldType::Rating && lowest == 1 && ticks.first().position < 1) {
+        ticks = valueAxisTicks(0, highest - 1, AxisScale::Integer, maxTicks, m_locale);
+        for (AxisTick &tick : ticks)
+            tick = {tick.position + 1, m_locale.toString(tick.position + 1)};
+    }
+    return ticks;
 }
 
 /// Returns the position of \p fraction (0 to 1) of \p day. Applies only to points: all bars have one width.

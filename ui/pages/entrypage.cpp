@@ -595,6 +595,7 @@ void EntryPage::updateSections()
     constexpr int minHeightForFullSpacing = 40;
     constexpr int minHeightForFullTiles = 36;
     constexpr int minChartHeight = 11;
+    constexpr int journalChartHeight = 8;
 
     updateHeader();
     const int line = fontMetrics().height();
@@ -607,8 +608,10 @@ void EntryPage::updateSections()
     const int browserLines = m_actions.syncDetails->isChecked() ? 21 : 12;
     const int browserHeight = browserLines * line;
     int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
-                      preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
-                      3 * spacing - browserHeight;
+                      preferredHeight(*m_form, area.width()) - 3 * spacing - browserHeight;
+    const bool isJournal = m_tracker && traitsOf(*m_tracker).isMainlyNote;
+    if (!isJournal)
+        spareHeight -= preferredHeight(*m_tiles, area.width());
     const bool hasFilterRow = !m_filters->isHidden() && m_header->indexOf(m_filters) < 0;
     if (hasFilterRow)
         spareHeight -= m_filters->sizeHint().height() + spacing;
@@ -616,19 +619,23 @@ void EntryPage::updateSections()
         if (!section->isHidden())
             spareHeight -= preferredHeight(*section, area.width()) + spacing;
     }
-    m_hasRoomForBoth = spareHeight >= minChartHeight * line;
+    m_hasRoomForBoth = spareHeight >= (isJournal ? journalChartHeight : minChartHeight) * line;
     const bool wantsChart = m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable;
-    const bool hasFigures = m_tracker && !traitsOf(*m_tracker).isMainlyNote;
-    const bool showsChart = hasFigures && wantsChart;
+    const bool hasFigures = m_tracker && !isJournal;
+    // A journal without a mood has nothing to draw. Unlike the statistics, the summary is loaded already.
+    const bool hasChart =
+        hasFigures || (isJournal && !m_state.summaries().value(m_tracker->id).sparkline.isEmpty());
+    const bool showsChart = hasChart && wantsChart;
     const bool showsBoth = m_hasRoomForBoth && showsChart;
     m_tiles->setVisible(hasFigures);
     m_chart->setVisible(showsChart);
+    m_chart->setMaximumHeight(isJournal && showsBoth ? journalChartHeight * line : QWIDGETSIZE_MAX);
     m_browser->setMinimumHeight(showsBoth ? browserHeight
                                           : browserHeight * 2 / 3); // Below that, the page scrolls.
     m_browser->setVisible(m_hasRoomForBoth || !showsChart);
-    m_chartButton->setVisible(hasFigures && !showsBoth);
+    m_chartButton->setVisible(hasChart && !showsBoth);
     m_chartButton->setChecked(showsChart);
-    m_actions.chart->setEnabled(hasFigures);
+    m_actions.chart->setEnabled(hasChart);
     m_actions.chart->setChecked(showsChart);
 }
 

@@ -189,7 +189,8 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_days->setVisible(traits.hasCheckedDays);
     if (traits.hasCheckedDays)
         m_days->setDays(tracker, habitDaysOf(m_summary));
-    m_input->setHidden(m_style.cardInput != EntryStyle::CardInput::Text && text().isEmpty());
+    const bool takesText = m_style.cardInput == EntryStyle::CardInput::Text || traits.isMainlyNote;
+    m_input->setHidden(!takesText && text().isEmpty());
     m_addButton->setHidden(m_input->isHidden());
     m_label->setVisible(traits.hasPayments);
     updateInput();
@@ -214,7 +215,7 @@ void TrackerCard::updateInput()
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
     if (traitsOf(m_tracker).isMainlyNote)
-        m_input->setPlaceholderText(tr("Note"));
+        m_input->setPlaceholderText(isRating() ? tr("Note, then %1").arg(primary.name) : tr("Note"));
     else if (fields.size() > 1 || primary.unit.isEmpty())
         m_input->setPlaceholderText(names);
     else
@@ -305,12 +306,16 @@ void TrackerCard::submit()
 
 void TrackerCard::submitRating(int index)
 {
-    if (std::exchange(m_chosenIndex, index) == index) // A double click records one rating.
+    const QString note = traitsOf(m_tracker).isMainlyNote ? text() : QString();
+    if (std::exchange(m_chosenIndex, index) == index && note.isEmpty()) // A double click records one rating.
         return;
     const TrackerField field = m_tracker.visibleFields().constFirst();
     EntryFields fields{m_tracker.id};
     fields.setValue(field.key, field.displayed(*Decimal::fromThousandths(qint64(index + 1) * 1000)));
-    Q_EMIT addRequested(fields);
+    const auto entry = validateTexts(fields, {{u"note"_s, note}}, locale());
+    if (!entry)
+        return showError(entry.error().text);
+    Q_EMIT addRequested(*entry);
 }
 
 void TrackerCard::explainInvalidInput()

@@ -27,6 +27,8 @@ public:
         return {textWidth + fontMetrics().height() * 3 / 2, QPushButton::sizeHint().height()};
     }
 
+    QSize minimumSizeHint() const override { return sizeHint() - QSize(fontMetrics().height() / 2, 0); }
+
 protected:
     void initStyleOption(QStyleOptionButton *option) const override
     {
@@ -56,6 +58,7 @@ void ChoiceButtons::setChoices(const QStringList &texts)
     for (int index = 0; index < texts.size(); ++index) {
         auto *button = new CompactToggleButton(QString(texts[index]).replace(u'&', "&&"_L1), this);
         button->setCheckable(true);
+        button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         button->setAutoDefault(false);
         button->installEventFilter(this);
         // Screen readers toggle a button without clicking it.

@@ -27,7 +27,13 @@ public:
         return {setup.reminderQuestion()};
     }
 
-    EntryStyle entryStyle(const Tracker &) const override { return {.hasTrend = false, .hasTarget = false}; }
+    EntryStyle entryStyle(const Tracker &tracker) const override
+    {
+        const bool hasMood = tracker.visibleFields().constFirst().type == FieldType::Rating;
+        return {.cardInput = hasMood ? EntryStyle::CardInput::Rating : EntryStyle::CardInput::Text,
+                .hasTrend = false,
+                .hasTarget = false};
+    }
 
     /// A journal whose fields have become a meter or money keeps its cost or its balance.
     QList<Figure> figures(const FigureBuilder &builder) const override
