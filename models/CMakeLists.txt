@@ -35,6 +35,7 @@ add_library(daybook_tracker STATIC ${subject_sources}
   figures/numbertext.cpp figures/numbertext.h
   figures/omissiontext.cpp figures/omissiontext.h
   figures/periodtext.cpp figures/periodtext.h
+  figures/searchtotals.cpp figures/searchtotals.h
   figures/summarytext.cpp figures/summarytext.h
   figures/targettext.cpp figures/targettext.h
   query/entryfilter.cpp query/entryfilter.h

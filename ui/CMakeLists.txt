@@ -146,6 +146,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   widgets/progressdialog.cpp widgets/progressdialog.h
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
+  widgets/searchmarks.cpp widgets/searchmarks.h
   widgets/undokeyrouter.cpp widgets/undokeyrouter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
 target_link_libraries(daybook_ui PUBLIC daybook_credentials daybook_formats daybook_items daybook_widgets

@@ -6,6 +6,8 @@
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "models/entry/fieldtext.h"
+#include "models/store/readingquery.h"
+#include "sync/internal/text.h"
 
 namespace daybook {
 
@@ -111,6 +113,30 @@ QString otherRecordsText(const QList<Record> &records, const TrackerList &tracke
     return lines + table.toString(terminalWidth());
 }
 
+QJsonObject searchTotalsJson(const SearchTotals &totals)
+{
+    constexpr std::array kindNames{"spending"_L1, "income"_L1, "other"_L1};
+    QJsonArray sums;
+    for (const SearchTotals::Sum &sum : totals.sums)
+        sums.append(QJsonObject{{"kind"_L1, kindNames.at(sum.kind)},
+                                {"title"_L1, sum.title},
+                                {"total"_L1, sum.value.toString().toDouble()},
+                                {"exactTotal"_L1, sum.value.toString()},
+                                {"unit"_L1, sum.field.displayUnit()}});
+    return {{"count"_L1, totals.count}, {"sums"_L1, sums}};
+}
+
+void printSearchTotals(Console &console, const SearchTotals &totals, bool isPlain)
+{
+    if (console.isJson() || totals.count == 0)
+        return;
+    const QString line = toSingleLine(totals.texts(QLocale::c()).join("; "_L1)) + u'\n';
+    if (isPlain) // Each line of the output is an entry.
+        console.printDiagnostic(line);
+    else
+        console.print(line);
+}
+
 /// Lists the recently deleted entries that match \p filter, latest deletion first.
 Result<ExitCode> listDeletedEntries(Console &console, const EntryStore &store, const TrackerList &trackers,
                                     const EntryFilter &filter, const ListArguments &arguments)
@@ -177,7 +203,13 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         const bool followsTable = !arguments.isPlain && (first > 0 || !otherMatches.isEmpty());
         console.print((followsTable ? u"\n"_s : QString()) + entryPageText(page, trackers, arguments));
     }
-    console.printResult({{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}}, {});
+    QJsonObject json{{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}};
+    if (!filter.search.isEmpty()) {
+        TRY_ASSIGN(const SearchTotals totals, ReadingQuery(*store).searchTotals(filter));
+        json["matches"_L1] = searchTotalsJson(totals);
+        printSearchTotals(console, totals, arguments.isPlain);
+    }
+    console.printResult(json, {});
     if (filter.trackerId && console.canAsk())
         TRY(warnAboutUnlikelyEntries(context, *store, *filter.trackerId, {filter.from, filter.to}));
     if (ids.isEmpty() && otherMatches.isEmpty())

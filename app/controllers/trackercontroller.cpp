@@ -3,6 +3,8 @@
 #include "models/store/bulkeditor.h"
 #include "models/store/importedcopies.h"
 #include "models/tracker/valuetext.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/entries/selectionsummary.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
@@ -29,6 +31,9 @@ TrackerController::TrackerController(const ControllerContext &context)
     EntryPage *page = &context.pages.entryPage();
     connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
     connect(&m_loader, &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
+    connect(&page->browser(), &EntryBrowser::filterChanged, &m_loader, &StatisticsLoader::setFilter);
+    connect(&m_loader, &StatisticsLoader::searchTotalsLoaded, &page->browser().summary(),
+            &SelectionSummary::setSearchTotals);
     connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
     connect(&m_loader, &StatisticsLoader::loadFailed, this, &TrackerController::showReadError);
     connect(&context.database, &Database::reloaded, &m_loader, &StatisticsLoader::scheduleReload);

@@ -16,12 +16,14 @@ StatisticsLoader::StatisticsLoader(DatabaseHandle database, QObject *parent)
       m_database(std::move(database)),
       m_overview{RefreshScheduler(statisticsPolicy)},
       m_statistics{RefreshScheduler(statisticsPolicy)},
-      m_unlikelyEntries{RefreshScheduler(statisticsPolicy)}
+      m_unlikelyEntries{RefreshScheduler(statisticsPolicy)},
+      m_searchTotals{RefreshScheduler(statisticsPolicy)}
 {
     connect(&m_overview.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadOverview);
     connect(&m_statistics.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadStatistics);
     connect(&m_unlikelyEntries.scheduler, &RefreshScheduler::due, this,
             &StatisticsLoader::loadUnlikelyEntries);
+    connect(&m_searchTotals.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadSearchTotals);
     loadOverview();
 }
 
@@ -36,6 +38,13 @@ void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &reques
     loadUnlikelyEntries();
 }
 
+void StatisticsLoader::setFilter(const EntryFilter &filter)
+{
+    m_filter = filter;
+    m_searchTotals.lastResult = {};
+    loadSearchTotals();
+}
+
 void StatisticsLoader::reload()
 {
     m_overview.lastResult = {};
@@ -43,6 +52,7 @@ void StatisticsLoader::reload()
     loadOverview();
     loadStatistics();
     loadUnlikelyEntries();
+    loadSearchTotals();
 }
 
 void StatisticsLoader::scheduleReload()
@@ -50,6 +60,7 @@ void StatisticsLoader::scheduleReload()
     m_overview.scheduler.schedule();
     m_statistics.scheduler.schedule();
     m_unlikelyEntries.scheduler.schedule();
+    m_searchTotals.scheduler.schedule();
 }
 
 void StatisticsLoader::loadOverview()
@@ -79,6 +90,16 @@ void StatisticsLoader::loadUnlikelyEntries()
     load(m_unlikelyEntries, read, &StatisticsLoader::emitStatistics);
 }
 
+void StatisticsLoader::loadSearchTotals()
+{
+    if (m_filter.search.isEmpty())
+        return m_searchTotals.scheduler.cancel();
+    const auto read = [filter = m_filter](const ReadingQuery &query, Instant) {
+        return query.searchTotals(filter);
+    };
+    load(m_searchTotals, read, &StatisticsLoader::emitSearchTotals);
+}
+
 void StatisticsLoader::emitOverview()
 {
     Q_EMIT overviewLoaded(m_overview.lastResult.value_or(TrackerOverview()));
@@ -91,6 +112,11 @@ void StatisticsLoader::emitStatistics()
     TrackerStatistics statistics = *m_statistics.lastResult;
     statistics.unlikelyEntries = m_unlikelyEntries.lastResult.value_or(QList<UnlikelyEntry>());
     Q_EMIT statisticsLoaded(statistics);
+}
+
+void StatisticsLoader::emitSearchTotals()
+{
+    Q_EMIT searchTotalsLoaded(m_searchTotals.lastResult.value_or(SearchTotals()));
 }
 
 /// Abandons the running load of \p channel. Calls \p read in the background, and \p changed if the result is

@@ -9,7 +9,7 @@
 
 namespace daybook {
 
-/// Loads the TrackerOverview and the statistics of the open page in the background.
+/// Loads the TrackerOverview and the statistics and search totals of the open page in the background.
 ///
 /// Changing the request abandons its load, so the statistics always refer to the current request. Lives on
 /// the GUI thread.
@@ -23,6 +23,8 @@ public:
 
     /// Starts loading the statistics for \p request. Pass an empty value if no tracker page is open.
     void setRequest(const std::optional<StatisticsRequest> &request);
+    /// Starts loading the totals for \p filter, unless its search is empty.
+    void setFilter(const EntryFilter &filter);
     /// Loads everything again without delay. Call it after the user's own changes and when the date changes.
     void reload();
     /// Loads everything again after a cooldown that is proportional to the duration of the last load. Call it
@@ -34,7 +36,8 @@ Q_SIGNALS:
     void overviewLoaded(const daybook::TrackerOverview &overview);
     /// Emitted a second time if TrackerStatistics::unlikelyEntries, which is loaded separately, changes.
     void statisticsLoaded(const daybook::TrackerStatistics &statistics);
-    /// Emitted instead of either signal if a load fails.
+    void searchTotalsLoaded(const daybook::SearchTotals &totals);
+    /// Emitted instead of these signals if a load fails.
     void loadFailed(const daybook::Error &error);
 
 private:
@@ -49,16 +52,20 @@ private:
     void loadOverview();
     void loadStatistics();
     void loadUnlikelyEntries();
+    void loadSearchTotals();
     void emitOverview();
     void emitStatistics();
+    void emitSearchTotals();
     template<typename Value, typename Read>
     void load(Channel<Value> &channel, Read read, void (StatisticsLoader::*changed)());
 
     DatabaseHandle m_database;
     std::optional<StatisticsRequest> m_request;
+    EntryFilter m_filter;
     Channel<TrackerOverview> m_overview;
     Channel<TrackerStatistics> m_statistics;
     Channel<QList<UnlikelyEntry>> m_unlikelyEntries;
+    Channel<SearchTotals> m_searchTotals;
 };
 
 } // namespace daybook

@@ -25,6 +25,8 @@ void EntryTableModel::setFilter(const EntryFilter &filter)
         setColumns(EntryColumns(m_columns.trackers(), filter.trackerId, m_columns.calendar()));
     if (previous != filter)
         applyQuery(m_filter.toQuery(m_order));
+    if (previous.search != filter.search)
+        emitRowsChanged(0, rowCount() - 1);
 }
 
 void EntryTableModel::setTrackers(const TrackerList &trackers)
@@ -121,6 +123,8 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
         return {};
     if (role == Qt::TextAlignmentRole)
         return QVariant(m_columns.alignment(index.column()));
+    if (role == SearchRole)
+        return index.column() >= TrackerName ? m_filter.search : QString();
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
     if (!isText && role < EntryRole)
         return {};

@@ -29,6 +29,7 @@ public:
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
         SuspectRole,              ///< true if the cell has a value that the figures leave out as suspect
         UnlikelyRole,             ///< true if the cell has an unlikely value that no user has confirmed
+        SearchRole,               ///< QString: EntryFilter::search, if the column is searched
     };
 
     /// \p source and \p clock must outlive the model.

@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/recurring/dueitems.h"
 #include "models/statistics/readings/calculatedreadings.h"
+#include "models/statistics/tally.h"
 #include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
@@ -13,6 +14,7 @@
 #include "sync/internal/textsearch.h"
 
 #include <algorithm>
+#include <map>
 
 namespace daybook {
 
@@ -282,6 +284,29 @@ Result<FieldComparison> ReadingQuery::comparison(const FieldComparisonRequest &r
     const int secondOffset = request.isNextDay ? 1 : 0;
     TRY_ASSIGN(const DayValues second, valuesOf(request.second, secondOffset));
     return FieldComparison{first, second, request.isNextDay};
+}
+
+Result<SearchTotals> ReadingQuery::searchTotals(const EntryFilter &filter) const
+{
+    // Unlike a cursor, ids() can be canceled while it skips the entries that do not match.
+    TRY_ASSIGN(const QList<RecordId> ids, m_reader.ids(filter.toQuery(), m_progress));
+    constexpr qsizetype batchSize = 500;
+    std::map<std::tuple<RecordId, QString, QString>, WideSum> thousandths; // By tracker, field and unit.
+    for (qsizetype first = 0; first < ids.size(); first += batchSize) {
+        TRY(m_progress.check());
+        TRY_ASSIGN(const QList<Entry> entries, readEntries(m_reader, ids.mid(first, batchSize)));
+        for (const Entry &entry : entries) {
+            for (const auto &[key, value] : entry.fields.values.asKeyValueRange())
+                thousandths[{entry.fields.trackerId, key, value.unit}].add(value.number.thousandths());
+        }
+    }
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
+    SearchTotals totals{ids.size()};
+    for (const auto &[source, sum] : thousandths) {
+        const auto &[trackerId, key, unit] = source;
+        totals.add(trackers.forId(trackerId), key, sum.dividedBy(1000), unit);
+    }
+    return totals;
 }
 
 Result<TrackerOverview> ReadingQuery::overview(Instant now) const

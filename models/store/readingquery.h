@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/figures/searchtotals.h"
+#include "models/query/entryfilter.h"
 #include "models/recurring/rule/dueitem.h"
 #include "models/statistics/fieldcomparison.h"
 #include "models/statistics/summary.h"
@@ -43,6 +45,7 @@ public:
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
     Result<FieldComparison> comparison(const FieldComparisonRequest &request, Instant now) const;
+    Result<SearchTotals> searchTotals(const EntryFilter &filter) const;
 
     /// Applies findUnlikelyEntries() to the newest maxExaminedEntries of the tracker \p trackerId. If \p days
     /// starts before them, examines as many entries up to its end instead.

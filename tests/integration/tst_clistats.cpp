@@ -61,6 +61,34 @@ private Q_SLOTS:
         QCOMPARE(run(u"stats Weight --from 0001-01-01 --to 9999-12-31 --by day"_s).exitCode, 2);
     }
 
+    void searchAddsOnlyAmountsOfOneKind()
+    {
+        for (const QString &command :
+             {u"tracker add Cash --template money --field Amount:EUR"_s,
+              u"tracker add Bank --kind amount --field Amount:EUR --spending negative"_s,
+              u"tracker add Trip --kind amount --field Amount:USD"_s,
+              u"tracker add Alphazol --template medication --field Dose:mg"_s,
+              u"tracker add Betamine --template medication --field Dose:mg"_s,
+              u"tracker add Scale --field Mass:kg"_s, u"add Cash 1000 --note other"_s,
+              u"add Cash 10.10 --note rome"_s, u"add Cash /300 --note rome"_s, u"add Bank 5.20 --note rome"_s,
+              u"add Trip 7 --note rome"_s, u"add Alphazol 50 --note rome"_s,
+              u"add Alphazol 0.1g --note rome"_s, u"add Betamine 20 --note rome"_s,
+              u"add Scale 70 --note rome"_s})
+            QVERIFY2(run(command).exitCode == 0, qPrintable(command));
+
+        const QJsonValue matches = run(u"list --search ROME --limit 1 --json"_s).json().value("matches"_L1);
+        QCOMPARE(matches["count"_L1].toInt(), 8);
+        QStringList sums;
+        for (const QJsonArray array = matches["sums"_L1].toArray(); const auto &sum : array)
+            sums += u"%1:%2:%3 %4"_s.arg(sum["kind"_L1].toString(), sum["title"_L1].toString(),
+                                         sum["exactTotal"_L1].toString(), sum["unit"_L1].toString());
+        QCOMPARE(
+            sums.join(u'|'),
+            u"spending::15.3 EUR|spending::7 USD|income::300 EUR|other:Alphazol:150 mg|other:Betamine:20 mg"_s);
+        QVERIFY(run(u"list Alphazol --search rome"_s).output.contains("2 entries found; Alphazol: 150"));
+        QCOMPARE(run(u"list Alphazol --search rome --plain"_s).output.count('\n'), 2);
+    }
+
     void reportsNamesakeFieldsAndOmittedValues()
     {
         using namespace testtrackers;

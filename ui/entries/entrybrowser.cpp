@@ -53,6 +53,7 @@ EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidge
       m_failureSummary(new FailureSummary),
       m_recordList(new UnsyncedRecordList(clock)),
       m_table(new EntryTableView),
+      m_summary(new SelectionSummary(*m_table)),
       m_detailsPanel(new SyncDetailsPanel(clock)),
       m_detailsPane(new QWidget),
       m_detailsSplitter(new QSplitter(Qt::Horizontal))
@@ -98,7 +99,7 @@ void EntryBrowser::setupUi()
     auto *headerRow = new QHBoxLayout;
     headerRow->setSpacing(fontMetrics().height() * 2 / 3);
     headerRow->addWidget(createSectionHeading(tr("Entries")));
-    headerRow->addWidget(new SelectionSummary(*m_table), 1);
+    headerRow->addWidget(m_summary, 1);
     headerRow->addWidget(m_busyLabel);
     headerRow->addWidget(m_correctButton);
     headerRow->addWidget(m_keepButton);
@@ -181,6 +182,7 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     m_model.clear();
     cancelPendingSelection();
     setUnlikelyEntries({});
+    m_summary->setSearchTotals({});
     countOtherMatches();
     resetSearch();
     m_failureSummary->setCauses({});
@@ -500,6 +502,8 @@ void EntryBrowser::applyFilter()
             m_table->sortByColumn(EntryTableModel::Badge, Qt::DescendingOrder);
         startBusyState();
         countOtherMatches();
+        m_summary->setSearchTotals({});
+        Q_EMIT filterChanged(filter());
     }
     updatePlaceholderText();
 }

@@ -27,6 +27,7 @@ class SyncBadgeProxyModel;
 class EntryTableView;
 class EntryTableModel;
 class SearchField;
+class SelectionSummary;
 class SyncDetailsPanel;
 class UnsyncedRecordList;
 
@@ -75,6 +76,7 @@ public:
 
     FailureSummary &failureSummary() { return *m_failureSummary; }
     EntryTableView &table() { return *m_table; }
+    SelectionSummary &summary() { return *m_summary; }
     SyncDetailsPanel &detailsPanel() { return *m_detailsPanel; }
     UnsyncedRecordList &recordList() { return *m_recordList; }
     /// Returns the selected entry if exactly one is selected.
@@ -91,6 +93,7 @@ public:
 
 Q_SIGNALS:
     void selectionChangedOrUpdated();
+    void filterChanged(const daybook::EntryFilter &filter); ///< The summary() then needs new search totals.
     void detailsRequested(const std::optional<daybook::RecordId> &id); ///< See setDetails().
     void readFailed(const daybook::Error &error); ///< Rows may be missing until the next change.
     /// Emitted when the user asks about the sync state of the selected record.
@@ -141,6 +144,7 @@ private:
     FailureSummary *m_failureSummary;
     UnsyncedRecordList *m_recordList;
     EntryTableView *m_table;
+    SelectionSummary *m_summary;
     SyncDetailsPanel *m_detailsPanel;
     QWidget *m_detailsPane; ///< Holds the panel with its heading.
     QSplitter *m_detailsSplitter;

@@ -4,6 +4,7 @@
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 #include "ui/widgets/painting.h"
+#include "ui/widgets/searchmarks.h"
 
 #include <DaybookSync/SyncBadge>
 
@@ -76,9 +77,14 @@ std::optional<EntryDelegate::Badge> EntryDelegate::badge(const QModelIndex &inde
 
 /// Returns the text of \p option as one line, elided to \p width. Most texts repeat from row to row and from
 /// paint to paint, and shaping them takes longer than drawing them. The result is valid until the next call.
-const QTextLayout &EntryDelegate::textLayout(const QStyleOptionViewItem &option, int width) const
+const QTextLayout &EntryDelegate::textLayout(const QStyleOptionViewItem &option, const QModelIndex &index,
+                                             int width) const
 {
-    const LayoutKey key{option.text, width, option.displayAlignment, option.direction};
+    const QString search = index.data(EntryTableModel::SearchRole).toString();
+    const bool isSearchedNote = !search.isEmpty() && index.column() == EntryTableModel::Note;
+    const QString note =
+        isSearchedNote ? index.data(EntryTableModel::EntryRole).value<Entry>().fields.note : QString();
+    const LayoutKey key{option.text + note, width, option.displayAlignment, option.direction, search};
     if (const QTextLayout *cached = m_layouts.object(key); cached && cached->font() == option.font)
         return *cached;
     QTextOption textOption(QStyle::visualAlignment(key.direction, key.alignment));
@@ -88,24 +94,37 @@ const QTextLayout &EntryDelegate::textLayout(const QStyleOptionViewItem &option,
     m_layouts.insert(key, layout);
     layout->setTextOption(textOption);
     layout->setCacheEnabled(true);
+    const bool isValue =
+        index.column() == EntryTableModel::Value || option.displayAlignment.testFlag(Qt::AlignRight);
     const auto layOut = [&](const QString &text) {
         layout->setText(text);
+        if (!search.isEmpty())
+            layout->setFormats(isValue ? numberMarks(text, search) : searchMarks(text, search));
         layout->beginLayout();
         layout->createLine().setLineWidth(width);
         layout->endLayout();
     };
-    layOut(key.text);
+    const auto elided = [&](const QString &text) {
+        return option.fontMetrics.elidedText(text, option.textElideMode, width);
+    };
+    layOut(option.text);
     if (layout->lineAt(0).naturalTextWidth() > width)
-        layOut(option.fontMetrics.elidedText(key.text, option.textElideMode, width));
+        layOut(elided(option.text));
+    if (!note.isEmpty() && layout->formats().isEmpty()) { // The hits may be cut off.
+        const int columns = width / std::max(option.fontMetrics.averageCharWidth(), 1);
+        if (const QString excerpt = searchExcerpt(note, search, columns / 4, columns); excerpt != note)
+            layOut(elided(excerpt.simplified()));
+    }
     return *layout;
 }
 
 /// Paints one line of text. QStyle would lay it out several times, which makes scrolling miss frames.
-void EntryDelegate::paintText(QPainter &painter, const QStyleOptionViewItem &option) const
+void EntryDelegate::paintText(QPainter &painter, const QStyleOptionViewItem &option,
+                              const QModelIndex &index) const
 {
     const int margin = cellPadding(option.fontMetrics) - cellMargin(option.fontMetrics);
     const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
-    const QTextLine line = textLayout(option, area.width()).lineAt(0);
+    const QTextLine line = textLayout(option, index, area.width()).lineAt(0);
     painter.setPen(option.palette.color(QPalette::Text));
     line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
 }
@@ -127,7 +146,7 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         SyncBadgeDelegate::paint(painter, contentOption, index);
     } else {
         initStyleOption(&contentOption, index);
-        paintText(*painter, contentOption);
+        paintText(*painter, contentOption, index);
     }
 }
 

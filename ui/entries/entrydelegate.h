@@ -12,6 +12,7 @@ class ColumnLayout;
 /// Paints the cells of EntryTableView.
 ///
 /// Aligns numbers at their decimal point, and marks values outside the target with a symbol and a color.
+/// Marks the hits of a search.
 class EntryDelegate final : public SyncBadgeDelegate
 {
     Q_OBJECT
@@ -40,6 +41,7 @@ private:
         int width = 0; ///< in pixels
         Qt::Alignment alignment;
         Qt::LayoutDirection direction = Qt::LeftToRight;
+        QString search;
 
         bool operator==(const LayoutKey &) const = default;
         friend size_t qHash(const LayoutKey &key, size_t seed)
@@ -50,8 +52,9 @@ private:
 
     static constexpr int maxCachedLayouts = 500; ///< more than the cells on a large screen
 
-    const QTextLayout &textLayout(const QStyleOptionViewItem &option, int width) const;
-    void paintText(QPainter &painter, const QStyleOptionViewItem &option) const;
+    const QTextLayout &textLayout(const QStyleOptionViewItem &option, const QModelIndex &index,
+                                  int width) const;
+    void paintText(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const;
 
     const ColumnLayout &m_columnLayout;
     mutable QCache<LayoutKey, QTextLayout> m_layouts{maxCachedLayouts};

@@ -38,6 +38,13 @@ SelectionSummary::SelectionSummary(const EntryTableView &table, QWidget *parent)
     });
 }
 
+void SelectionSummary::setSearchTotals(const SearchTotals &totals)
+{
+    m_searchTotals = totals;
+    if (m_ids.isEmpty())
+        showSummary(false);
+}
+
 void SelectionSummary::checkSelection()
 {
     QList<RecordId> ids = m_table.selectedIds();
@@ -109,6 +116,8 @@ void SelectionSummary::showSummary(bool hasTotals)
     QStringList parts;
     if (!m_ids.isEmpty())
         parts += tr("%L1 selected").arg(m_ids.size());
+    else if (m_searchTotals.count > 0)
+        parts = m_searchTotals.texts(locale());
     if (hasTotals && std::ranges::any_of(m_totals, [](const FieldTotal &total) { return total.count > 0; })) {
         const QList<TrackerField> fields = m_tracker->visibleFields();
         QStringList sums(fields.size());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
+#include "models/figures/searchtotals.h"
 #include "models/units/rational.h"
 #include "sync/internal/widgets/elidedlabel.h"
 
@@ -12,8 +12,8 @@ class EntryTableView;
 
 /// Shows the number of selected entries, and their sum and mean if they belong to one tracker.
 ///
-/// The text is empty unless several entries are selected. The entries are read in small batches from the
-/// event loop, so a large selection does not block the window.
+/// Unless several entries are selected, it shows the totals of the search instead. The selected entries are
+/// read in small batches from the event loop, so a large selection does not block the window.
 class SelectionSummary final : public ElidedLabel
 {
     Q_OBJECT
@@ -21,6 +21,8 @@ class SelectionSummary final : public ElidedLabel
 public:
     /// Follows the selection of \p table, which must exist while the event loop runs.
     explicit SelectionSummary(const EntryTableView &table, QWidget *parent = nullptr);
+
+    void setSearchTotals(const SearchTotals &totals); ///< A count of 0 shows nothing.
 
 private:
     struct FieldTotal
@@ -38,6 +40,7 @@ private:
     QTimer m_checkTimer;
     QTimer m_batchTimer;
     QList<RecordId> m_ids;
+    SearchTotals m_searchTotals;
     qsizetype m_readCount = 0;
     bool m_showsTotals = false;
     int m_leftOutCount = 0; ///< values whose unit cannot be converted

@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/items/entrytablemodel.h"
 #include "ui/widgets/painting.h"
+#include "ui/widgets/searchmarks.h"
 
 #include <QPainter>
 #include <QRegularExpression>
@@ -54,6 +55,24 @@ QString journalDetails(const QModelIndex &index)
     return parts.join(u" · "_s).simplified();
 }
 
+/// Draws the hits in the label of \p index over the line \p details, which contains that label.
+void paintLabelMarks(QPainter &painter, const QString &details, const QRect &rect,
+                     const QStyleOptionViewItem &option, const QModelIndex &index)
+{
+    const QString label = fullTextBeside(index, EntryTableModel::FirstExtraColumn).simplified();
+    SearchMarks marks = searchMarks(label, index.data(EntryTableModel::SearchRole).toString());
+    if (marks.isEmpty())
+        return;
+    for (QTextLayout::FormatRange &mark : marks)
+        mark.start += static_cast<int>(details.lastIndexOf(label));
+    QTextLayout layout(option.fontMetrics.elidedText(details, Qt::ElideRight, rect.width()), option.font);
+    layout.beginLayout();
+    layout.createLine().setLineWidth(rect.width());
+    layout.endLayout();
+    painter.setPen(Qt::transparent);
+    layout.draw(&painter, rect.topLeft(), marks);
+}
+
 } // namespace
 
 void JournalDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -72,6 +91,7 @@ void JournalDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     };
     drawLine(parts.heading, parts.headingRect, journalHeadingFont(option.font), QPalette::Text);
     drawLine(parts.details, parts.detailsRect, option.font, QPalette::PlaceholderText);
+    paintLabelMarks(*painter, parts.details, parts.detailsRect, option, index);
     if (parts.note) {
         painter->setPen(option.palette.color(QPalette::Text));
         parts.note->draw(painter, parts.noteRect.topLeft());
@@ -110,7 +130,7 @@ JournalDelegate::Parts JournalDelegate::layOut(const QStyleOptionViewItem &optio
     if (const QString note = journalText(index); !note.isEmpty()) {
         QFont font = option.font;
         font.setStrikeOut(index.data(Qt::FontRole).value<QFont>().strikeOut()); // The deletion is pending.
-        parts.note = &noteLayout(note, font, width);
+        parts.note = &noteLayout(note, index.data(EntryTableModel::SearchRole).toString(), font, width);
         parts.noteRect = place(qCeil(parts.note->boundingRect().bottom()));
     }
     parts.height = top + margin - option.rect.top();
@@ -119,15 +139,21 @@ JournalDelegate::Parts JournalDelegate::layOut(const QStyleOptionViewItem &optio
 
 /// Wraps \p note to \p width pixels, with half a line between paragraphs. The result is valid until the next
 /// call.
-const QTextLayout &JournalDelegate::noteLayout(const QString &note, const QFont &font, int width) const
+const QTextLayout &JournalDelegate::noteLayout(const QString &note, const QString &search, const QFont &font,
+                                               int width) const
 {
-    const std::pair<QString, int> key(note, width);
+    const std::pair<QString, int> key(search.isEmpty() ? note : search + u'\n' + note, width);
     if (const QTextLayout *cached = m_layouts.object(key); cached && cached->font() == font)
         return *cached;
     static const QRegularExpression paragraphBreak(uR"([\n\r\x{2028}\x{2029}]+)"_s);
     const QChar separator(QChar::LineSeparator);
-    const QString text = QString(note).replace(paragraphBreak, QString(separator));
+    constexpr qsizetype maxWholeLength = 600;
+    constexpr qsizetype contextLength = 80;
+    QString text =
+        note.size() > maxWholeLength ? searchExcerpt(note, search, contextLength, contextLength) : note;
+    text.replace(paragraphBreak, QString(separator));
     auto *layout = new QTextLayout(text, font);
+    layout->setFormats(searchMarks(text, search));
     m_layouts.insert(key, layout);
     QTextOption textOption;
     textOption.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);

@@ -10,7 +10,7 @@ namespace daybook {
 
 /// Paints a whole entry of a journal in the note column of EntryTableView: the date if the row above has
 /// another one, a line with the time, the values and the label, and the wrapped paragraphs of the
-/// noteExcerpt().
+/// noteExcerpt(). During a search, it marks the hits, and reduces a long note to their passages.
 class JournalDelegate final : public QAbstractItemDelegate
 {
     Q_OBJECT
@@ -45,9 +45,11 @@ private:
     static constexpr int maxCachedLayouts = 200; ///< more than the entries on three large screens
 
     Parts layOut(const QStyleOptionViewItem &option, const QModelIndex &index) const;
-    const QTextLayout &noteLayout(const QString &note, const QFont &font, int width) const;
+    const QTextLayout &noteLayout(const QString &note, const QString &search, const QFont &font,
+                                  int width) const;
 
-    mutable QCache<std::pair<QString, int>, QTextLayout> m_layouts{maxCachedLayouts}; ///< by note and width
+    mutable QCache<std::pair<QString, int>, QTextLayout> m_layouts{
+        maxCachedLayouts}; ///< by search and note, and width
 };
 
 } // namespace daybook
