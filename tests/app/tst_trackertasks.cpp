@@ -1095,6 +1095,90 @@ private Q_SLOTS:
         WAIT_COMPARE(visibleText(*dialog, "comparisonSentence"), sentenceFor(13));
     }
 
+    void habitIsComparedWithMood()
+    {
+        m_home->createTracker(u"mood"_s);
+        m_home->enterDays(u"5 2 4 1 3"_s.split(u' '));
+        m_home->chooseTemplate(u"count"_s);
+        m_home->enterDays({u"1"_s, {}, u"1"_s, {}, u"1"_s});
+
+        m_home->trigger("compareAction");
+        const QDialog *dialog = m_home->driver().dialog<QDialog>();
+        QVERIFY(dialog);
+        WAIT_VERIFY(visibleText(*dialog, "comparisonSentence")
+                        .contains(QRegularExpression(uR"(4\.5 \(2 .*\n.*1\.5 \(2 )"_s)));
+    }
+
+    void habitIsPausedAndResumed()
+    {
+        m_home->chooseTemplate(u"habit"_s);
+        const auto pausedCount = [this] {
+            return m_home->store().trackers()->listed().first().skippedDays.size();
+        };
+        m_home->trigger("pauseHabitAction");
+        m_home->replaceText(daysAgo(3).toString(u"M/d/yyyy") + u'\n');
+        QCOMPARE(pausedCount(), 10);
+        m_home->trigger("undoAction");
+        WAIT_COMPARE(pausedCount(), 0);
+        m_home->trigger("redoAction");
+        WAIT_COMPARE(m_home->window().state().trackers().listed().first().skippedDays.size(), 10);
+
+        m_home->trigger("pauseHabitAction");
+        m_home->activate("resumeButton");
+        QCOMPARE(pausedCount(), 3);
+
+        const QDate vacation = QDate::currentDate().addDays(100);
+        m_home->trigger("pauseHabitAction");
+        m_home->replaceText(vacation.toString(u"MMM d") + u'\t');
+        m_home->replaceText(vacation.toString(u"MMM d") + u'\n');
+        QVERIFY(m_home->store().trackers()->listed().first().skippedDays.contains(vacation));
+    }
+
+    void journalCardSavesNoteWithMoodAndPageChartsIt()
+    {
+        m_home->chooseTemplate(u"journal"_s);
+        const auto *chart = m_home->window().findChild<ChartView *>();
+        QVERIFY(!chart->isVisible());
+        m_home->trigger("todayPageAction");
+        WAIT_COMPARE(m_home->focusWidget()->objectName(), u"cardInput"_s);
+        const auto moods =
+            visibleChildren<QPushButton>(*childNamed<QWidget>(m_home->window(), "cardChoices"));
+        QCOMPARE(moods.size(), 5);
+        for (const QString &note : {u"secret"_s, u"another secret"_s}) {
+            m_home->type(note);
+            moods[3]->click();
+            moods[3]->click();
+        }
+        const QList<Entry> entries = *m_home->store().entries();
+        QCOMPARE(entries.size(), 2);
+        for (const Entry &entry : entries)
+            QVERIFY(entry.fields.note.endsWith(u"secret") && entry.fields.values.first().toString() == u"4");
+        WAIT_COMPARE(m_home->window().state().summaries().cbegin()->sparkline.size(), 2);
+        for (const QLabel *label : visibleChildren<QLabel>(m_home->window()))
+            QVERIFY(!label->text().contains(u"secret"));
+
+        m_home->openTracker(u"Journal"_s);
+        WAIT_COMPARE(chart->chartData().items().size(), 2);
+        QVERIFY(chart->isVisible() && m_home->table().height() > 2 * chart->height());
+    }
+
+    void searchShowsNumberAndSumOfItsHits()
+    {
+        m_home->createTracker(u"money"_s);
+        m_home->type(u"12.50\tfood\t\n100\tbus\t\n30\tfood\t\n"_s);
+        const auto summary = [this] { return visibleText(m_home->window(), "selectionSummary"); };
+        m_home->trigger("findAction");
+        m_home->type(u"food"_s);
+        WAIT_VERIFY(summary().startsWith(u"2 ") && summary().contains(u"$42.50"));
+        m_home->trigger("undoAction");
+        WAIT_VERIFY(summary().startsWith(u"1 ") && summary().contains(u"$12.50"));
+        m_home->trigger("allEntriesAction");
+        WAIT_COMPARE(summary(), QString());
+        m_home->trigger("findAction");
+        m_home->type(u"money"_s);
+        WAIT_VERIFY(summary().startsWith(u"2 ") && summary().contains(u"$112.50"));
+    }
+
     void glucoseIsFilteredByLabel()
     {
         m_home->createTracker(u"glucose"_s);
