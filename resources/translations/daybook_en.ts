@@ -218,6 +218,13 @@
             <numerusform>The figures leave out %Ln impossible values of “%1”. A value counts after you correct or confirm it.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) found</source>
+        <translation>
+            <numerusform>%Ln entry found</numerusform>
+            <numerusform>%Ln entries found</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>HabitSubject</name>
