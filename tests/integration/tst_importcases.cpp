@@ -28,7 +28,17 @@ private Q_SLOTS:
             AB: import FOLDER/1.csv --accept => added: 0,
             AB: import FOLDER/2.csv --accept => added: 2,
             AB: import FOLDER/2.csv --tracker Betamine --accept => added: 0,
-            AB: tracker list --json => ("subject": "medication".*){3})x");
+            AB: stats Gammarol => Last dose
+            AB: stats Alphazol => Last dose)x");
+        row("two drugs have the same times and doses", R"x(
+            file 1.csv: Date,Medication,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 08:00,Betamine,1
+            file 2.csv: Date,Medication,Dose|2026-02-13 08:00,Betamine,1|2026-02-14 08:00,Gammarol,2
+            B: import FOLDER/1.csv --template medication --accept => added: 2,
+            B: import FOLDER/1.csv --template medication --accept => added: 0,
+            B: import FOLDER/2.csv --accept => added: 1,
+            A: import FOLDER/1.csv --template medication --accept --map "Dose (Betamine)=Other" => added: 2,
+            B: stats Betamine => Last dose
+            B: stats Gammarol => Last dose)x");
         row("two drugs that one tracker has received are known", R"x(
             file 1.csv: Date,Medication,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 12:00,Betamine,2
             B: import FOLDER/1.csv --template medication --accept --role 2=note => added: 2,
@@ -36,7 +46,7 @@ private Q_SLOTS:
             B: tracker add Alphazol --template medication
             B: import FOLDER/1.csv --tracker Alphazol --accept => added: 0,)x");
         row("a column of unknown texts can name drugs", R"x(
-            file 1.csv: Date,Lek,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 08:00,Betamine,2|2026-02-14 08:05,Alphazol,1
+            file 1.csv: Date,Lek,Dose|2026-02-13 08:00,Alphazol,1|2026-02-13 09:00,Betamine,2|2026-02-14 08:05,Alphazol,1
             file 2.csv: Date,Reason,Dose|2026-02-13 08:00,Headache,1|2026-02-13 12:00,Back,2|2026-02-14 08:05,Headache,1
             AB exits 2: import FOLDER/1.csv --template medication --accept => own tracker.*--role 2=tracker
             A: import FOLDER/1.csv --template medication --accept --role 2=tracker => added: 3,

@@ -84,6 +84,9 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
 
     Tracker tracker = mapping.hasTrackerPerName ? trackerForName(series, fields, mapped.tracker, destination)
                                                 : chooseTracker(series, fields, mapped, destination.name);
+    // If the name is no part of a row's id, only its own tracker distinguishes equal rows.
+    if (std::ranges::count(profile.identity, ColumnRole::Tracker, &ColumnRule::role) > 0)
+        destination.idScopes.clear();
     destination.isGuessed = mapped.isGuessed && tracker.id == mapped.tracker.id;
     if (!isDefined(tracker) && !mapping.hasTrackerPerName) {
         tracker = define(fields, tracker, series.latestIdentityTime);

@@ -37,7 +37,7 @@ void separateByName(TableMapping &mapping, ColumnRule &names, const MappedTracke
 
 std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table &table, int index,
                                               const QList<ColumnSummary> &columns,
-                                              const TrackerList &trackers)
+                                              const TrackerList &trackers, const ImportOptions &options)
 {
     ImportProfile &profile = mapping.profile;
     if (profile.series().size() != 1)
@@ -45,21 +45,27 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
     const MappedTracker destination = mapping.trackers.value(profile.series().constFirst());
     const QString headers = nameHeadersOf(destination.tracker);
 
-    // The user has chosen the column, now or for an earlier file. The name must be a part of the row's id.
+    const bool isSuggested = mapping.origin == TableMapping::Origin::Suggested;
     const auto chosen = std::ranges::find(profile.columns, ColumnRole::Tracker, &ColumnRule::role);
     if (chosen != profile.columns.end()) {
-        const bool identifiesRow = std::ranges::any_of(profile.identity, [&chosen](const ColumnRule &rule) {
-            return rule.role == ColumnRole::Note && rule.headers == chosen->headers;
-        });
-        if (!identifiesRow)
+        // A table such as Daybook's own layout names trackers of any subject.
+        const bool namesAnyTracker =
+            std::ranges::count(profile.identity, QString(trackerPlaceholder), &ColumnRule::series) > 0;
+        const bool wasSeparated = profile.series().constFirst() == trackerPlaceholder;
+        // A script can refer to a suggested series, such as "Dose (Alphazol)".
+        const QString prefix = profile.series().constFirst().section(u'{', 0, 0);
+        const bool mapsSeries = prefix.endsWith(u'(') && !options.trackers.keys().filter(prefix).isEmpty();
+        const bool hasSeveralNames = isSuggested && columns.at(chosen->column).texts.size() > 1;
+        if (namesAnyTracker || mapsSeries || !(hasSeveralNames || wasSeparated))
             return {};
         if (!headers.isEmpty())
             separateByName(mapping, *chosen, destination);
-        else if (const auto known = trackerNamedIn(columns.at(chosen->column), trackers))
+        else if (const auto known = trackerNamedIn(columns.at(chosen->column), trackers);
+                 known && wasSeparated)
             separateByName(mapping, *chosen, {*known});
         return {};
     }
-    if (headers.isEmpty() || mapping.origin != TableMapping::Origin::Suggested)
+    if (headers.isEmpty() || !isSuggested)
         return {};
 
     const QRegularExpression nameHeader(headers, QRegularExpression::CaseInsensitiveOption);

@@ -11,6 +11,6 @@ namespace daybook {
 /// Returns a question if a column may have such names. \p index is the position of \p table in its file.
 std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table &table, int index,
                                               const QList<ColumnSummary> &columns,
-                                              const TrackerList &trackers);
+                                              const TrackerList &trackers, const ImportOptions &options);
 
 } // namespace daybook

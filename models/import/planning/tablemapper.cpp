@@ -142,7 +142,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     for (const ColumnSummary &column : std::as_const(m_columns))
         described.numberCounts += column.hasValues() || column.hasTicks() ? int(column.numbersPerCell) : 0;
     askAboutColumns(described);
-    ask(applyNameColumn(m_result, m_table, m_index, m_columns, m_context.trackers));
+    ask(applyNameColumn(m_result, m_table, m_index, m_columns, m_context.trackers, m_options));
     described.roles = m_profile.roles(m_columns.size());
     if (m_profile.identity == identifyingParts(m_profile.columns))
         m_profile.identity.clear();
