@@ -17,14 +17,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns a field in which a date without a year can be up to six months ahead, instead of only one.
+/// Returns a field in which a date without a year can be up to nine months ahead, instead of only one.
 DateTimeEdit *createPauseDayEdit(QDate today)
 {
     const auto reference = std::make_shared<QDate>(today);
     auto *edit = new DateTimeEdit(DateTimeEdit::Parts::Date, [reference] { return *reference; });
     QObject::connect(edit, &QLineEdit::textChanged, edit, [reference, today](const QString &text) {
         const bool isNamedDay = std::ranges::none_of(text, [](QChar c) { return c.isDigit(); });
-        *reference = isNamedDay ? today : today.addMonths(5);
+        *reference = isNamedDay ? today : today.addMonths(8);
     });
     return edit;
 }
@@ -53,7 +53,6 @@ PauseDialog::PauseDialog(const Tracker &habit, QDate today, QWidget *parent)
     auto *resumeButton = new QPushButton(tr("&Resume"));
     resumeButton->setObjectName(u"resumeButton"_s);
     resumeButton->setToolTip(tr("Count these days again"));
-    resumeButton->setAutoDefault(false);
     addExtraButton(resumeButton);
     resumeButton->setVisible(!habit.skippedDays.isEmpty());
     resize(QSize(24, 11) * fontMetrics().height());
