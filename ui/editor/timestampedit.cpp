@@ -67,6 +67,7 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     m_noTime->setObjectName(u"noTimeCheckBox"_s);
     connect(m_noTime, &QCheckBox::clicked, this, [this](bool isChecked) { setHasTime(!isChecked); });
     m_presets->installEventFilter(this);
+    m_edit->installEventFilter(this);
 
     connect(m_nowButton, &QToolButton::clicked, this, &TimestampEdit::followClock);
     m_keepButton->setObjectName(u"keepTimeButton"_s);
@@ -87,22 +88,45 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
 
 bool TimestampEdit::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == m_edit && event->type() == QEvent::FocusOut)
+        m_presetLetter.clear();
     if (event->type() != QEvent::KeyPress)
         return QWidget::eventFilter(watched, event);
     const auto *key = static_cast<QKeyEvent *>(event);
-    if (key->key() == Qt::Key_Down) { // QComboBox would activate the next preset.
+    if (watched == m_presets)
+        return handlePresetKey(*key);
+    completeWord(key->text());
+    return false;
+}
+
+bool TimestampEdit::handlePresetKey(const QKeyEvent &key)
+{
+    if (key.key() == Qt::Key_Down) { // QComboBox would activate the next preset.
         m_presets->showPopup();
         return true;
     }
-    // A character that selects no preset is the start of a date or time.
-    const QString text = key->text();
-    if (text.isEmpty() || !text.front().isLetterOrNumber() ||
-        (m_presets->findText(text, Qt::MatchStartsWith) > 0 &&
-         m_presets->findText(text, Qt::MatchStartsWith) < m_presets->count() - 1))
+    const QString text = key.text();
+    if (text.isEmpty() || !text.front().isLetterOrNumber())
         return false;
-    startEditing(0);
-    m_edit->insert(text);
+    const int index = m_presets->findText(text, Qt::MatchStartsWith);
+    if (index > 0 && index < m_presets->count() - 1) {
+        startEditing(m_presets->itemData(index).toInt());
+        m_presetLetter = text;
+    } else { // A character that selects no preset is the start of a date or time.
+        startEditing(0);
+        m_edit->insert(text);
+    }
     return true;
+}
+
+/// Inserts the letter that has chosen a preset if \p typed continues a word, such as "yesterday" or "Oct".
+void TimestampEdit::completeWord(const QString &typed)
+{
+    if (typed.isEmpty())
+        return;
+    const QString letter = std::exchange(m_presetLetter, {});
+    if (!letter.isEmpty() && typed.front().isLetter() && m_edit->selectedText() == m_edit->text())
+        m_edit->insert(letter);
 }
 
 void TimestampEdit::startEditing(int daysAgo)

@@ -57,6 +57,8 @@ protected:
 
 private:
     void display(const EntryTime &recordedAt);
+    bool handlePresetKey(const QKeyEvent &key);
+    void completeWord(const QString &typed);
     void startEditing(int daysAgo);
     void setHasTime(bool hasTime);
     QList<EntryTime> candidatesFor(const TypedDateTime &typed) const;
@@ -72,6 +74,7 @@ private:
     QToolButton *m_nowButton;
     QToolButton *m_keepButton;
     QCheckBox *m_noTime;
+    QString m_presetLetter; ///< the letter that has chosen a preset, until the next character is typed
     bool m_isFollowingClock = false;
     bool m_canFollowClock = false;
     EntryTime m_initial;

@@ -218,6 +218,29 @@ private Q_SLOTS:
         QVERIFY(saved().recordedAt.time()->instant == expected);
     }
 
+    void typedTimeKeepsItsFirstLetter_data()
+    {
+        QTest::addColumn<QDate>("day");
+        QTest::newRow("yesterday 7:30") << QDate(2026, 1, 12);
+        QTest::newRow("Yesterday 7:30") << QDate(2026, 1, 12);
+        QTest::newRow("y7:30") << QDate(2026, 1, 12);
+        QTest::newRow("y 7:30") << QDate(2026, 1, 12);
+        QTest::newRow("e7:30") << QDate(2026, 1, 13);
+        QTest::newRow("Oct 5 7:30") << QDate(2025, 10, 5);
+    }
+
+    void typedTimeKeepsItsFirstLetter()
+    {
+        QFETCH(const QDate, day);
+        value()->setText(u"1"_s);
+        timePresets()->setFocus();
+        type(QTest::currentDataTag());
+        const auto time = m_form->findChild<TimestampEdit *>()->recordedAt();
+        QVERIFY(time);
+        QCOMPARE(time->date(), day);
+        QCOMPARE(time->time()->wallClock().time(), QTime(7, 30));
+    }
+
     void fillsSeveralFields_data()
     {
         QTest::addColumn<QByteArray>("text");
