@@ -44,7 +44,11 @@ InlineMessage::InlineMessage(CloseMode closeMode, QWidget *parent)
 
 QString InlineMessage::text() const { return m_text->text(); }
 
-void InlineMessage::placeButtonsBelowText() { m_content->setDirection(QBoxLayout::TopToBottom); }
+void InlineMessage::placeButtonsBelowText()
+{
+    m_content->setDirection(QBoxLayout::TopToBottom);
+    m_buttonRow->addStretch(); // Otherwise the maximum width of this row would also limit the text.
+}
 
 void InlineMessage::showSuggestions(const QString &text, const QStringList &suggestions, QWidget *field)
 {
