@@ -121,6 +121,12 @@ inline bool hasReminders(const Tracker &tracker) { return tracker.reminder || tr
 /// pure.
 std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
                                        const OffsetDateTime &now, int dayStartHour);
+/// Returns true if one key press in an empty input of \p tracker can record an entry, or if any entry is a
+/// portion. Only the user may move the focus to such an input.
+inline bool isRecordedByOneKey(const Tracker &tracker)
+{
+    return tracker.defaultValue || traitsOf(tracker).hasPortions || traitsOf(tracker).hasCheckedDays;
+}
 /// Returns the traits of Tracker::declaredSubject, regardless of the current fields.
 const SubjectTraits &declaredTraitsOf(const Tracker &tracker);
 /// Returns the key of the view with which a page opens. That is the first visible field, unless the tracker

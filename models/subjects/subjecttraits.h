@@ -45,6 +45,8 @@ struct ImportRules
 /// The properties that all trackers of a subject share. The defaults are those of a plain tracker.
 struct SubjectTraits
 {
+    enum class Limits { None, Lower, Upper, Both };
+
     QString name; ///< such as `blood-pressure`; stored in records, and names the icon `subject-NAME.svg`
     bool isGeneric = false;    ///< nothing is known about the meaning of the fields
     bool isMainlyNote = false; ///< the note is the content of an entry, and the values are optional
@@ -57,7 +59,10 @@ struct SubjectTraits
     bool hasMeansByLabel = false;   ///< see TrackerView::hasMeansByLabel
     bool leadsWithRatio = false;    ///< see leadingKeyOf()
     bool showsLatestResult = false; ///< the figure of a formula is its latest result instead of its mean
-    QString heightKey = {};         ///< of the constant for a person's height, if there can be one
+    /// The limits of a target that the settings offer before More Options, in addition to the stored ones.
+    Limits limits = Limits::Both;
+    bool hasGoal = false;   ///< the settings offer a Goal before More Options
+    QString heightKey = {}; ///< of the constant for a person's height, if there can be one
     QList<ValueRule> valueRules = {};
     ImportRules importRules = {};
 };

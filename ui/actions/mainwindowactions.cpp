@@ -309,12 +309,14 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     };
     enterDays->setEnabled(tracker.has_value());
     markAsMenu->menuAction()->setVisible(tracker && tracker->spendingField());
-    recurringEntries->setVisible(tracker &&
-                                 ((hasKind(TrackerKind::Amount) && !traitsOf(*tracker).hasCheckedDays) ||
-                                  !tracker->recurrences.isEmpty()));
+    const bool canRecur = tracker && hasKind(TrackerKind::Amount) && !traitsOf(*tracker).hasCheckedDays &&
+                          !traitsOf(*tracker).hasPortions;
+    recurringEntries->setVisible(canRecur || (tracker && !tracker->recurrences.isEmpty()));
     labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
-    prices->setVisible(hasKind(TrackerKind::Meter));
     pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
+    const auto hasPrices = [](const TrackerField &field) { return !field.tariffs.isEmpty(); };
+    prices->setVisible(hasKind(TrackerKind::Meter) ||
+                       (tracker && std::ranges::any_of(tracker->visibleFields(), hasPrices)));
 }
 
 void MainWindowActions::updateForSelection(int count, const std::optional<AvailableActions> &available)

@@ -6,16 +6,21 @@
 #include <QComboBox>
 #include <QSpinBox>
 
+#include <algorithm>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Describes \p interval, which is a number of weeks, or a negated number of months.
+constexpr int dailyInterval = 0;
+
+/// Describes \p interval, which is dailyInterval, a number of weeks, or a negated number of months.
 QString repeatIntervalText(int interval)
 {
     switch (interval) {
+    case dailyInterval: return ScheduleEdit::tr("Daily");
     case 1: return ScheduleEdit::tr("Weekly");
     case -1: return ScheduleEdit::tr("Monthly");
     case -12: return ScheduleEdit::tr("Yearly");
@@ -38,6 +43,7 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
     QList<int> intervals = choices == Choices::All ? QList{1, 2, 4, -1, -2, -3, -6, -12} : QList{1, -1};
     if (!intervals.contains(current))
         intervals += current;
+    intervals.prepend(dailyInterval);
     for (const int interval : std::as_const(intervals))
         m_repeat->addItem(repeatIntervalText(interval), interval);
     m_repeat->setCurrentIndex(m_repeat->findData(current));
@@ -68,6 +74,7 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
         box->setChecked(schedule.hasWeekday(day));
         box->setMinimumHeight(m_repeat->sizeHint().height());
         row->addWidget(box);
+        connect(box, &QCheckBox::toggled, this, &ScheduleEdit::followWeekdays);
         connect(box, &QCheckBox::toggled, this, &ScheduleEdit::edited);
     }
     setFocusPolicy(Qt::ClickFocus); // The mnemonic of a QLabel ignores a buddy without a policy.
@@ -75,10 +82,37 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
         setFocusProxy(m_weekdays[static_cast<size_t>(locale().firstDayOfWeek() - 1)]);
     else
         setFocusProxy(m_repeat);
+    followWeekdays();
     updateControls();
-    connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::updateControls);
+    connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::followInterval);
     connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::edited);
     connect(m_dayOfMonth, &QSpinBox::valueChanged, this, &ScheduleEdit::edited);
+}
+
+/// Selects all weekdays for Daily, and only the first one if Weekly would otherwise have all.
+void ScheduleEdit::followInterval()
+{
+    const int interval = m_repeat->currentData().toInt();
+    const bool hasAllDays = std::ranges::all_of(m_weekdays, &QCheckBox::isChecked);
+    if (interval == dailyInterval || (interval == 1 && hasAllDays)) {
+        for (int day = Qt::Monday; QCheckBox * box : m_weekdays) {
+            const QSignalBlocker blocker(box);
+            box->setChecked(interval == dailyInterval || day == locale().firstDayOfWeek());
+            ++day;
+        }
+    }
+    updateControls();
+}
+
+/// Switches between Daily and Weekly, so that the name fits the selected weekdays.
+void ScheduleEdit::followWeekdays()
+{
+    const int interval = m_repeat->currentData().toInt();
+    if (interval != dailyInterval && interval != 1)
+        return;
+    const bool hasAllDays = std::ranges::all_of(m_weekdays, &QCheckBox::isChecked);
+    const QSignalBlocker blocker(m_repeat);
+    m_repeat->setCurrentIndex(m_repeat->findData(hasAllDays ? dailyInterval : 1));
 }
 
 void ScheduleEdit::updateControls()
@@ -101,7 +135,7 @@ std::optional<Schedule> ScheduleEdit::schedule() const
     }
     if (weekdays == 0)
         return {};
-    return Schedule{.weekdays = weekdays, .interval = interval};
+    return Schedule{.weekdays = weekdays, .interval = std::max(interval, 1)};
 }
 
 } // namespace daybook

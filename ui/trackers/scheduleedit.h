@@ -33,9 +33,11 @@ Q_SIGNALS:
     void edited();
 
 private:
+    void followInterval();
+    void followWeekdays();
     void updateControls();
 
-    QComboBox *m_repeat; ///< the data of an item is its interval, which is negative for months
+    QComboBox *m_repeat; ///< the data of an item is its interval: 0 for daily, and negative for months
     QSpinBox *m_dayOfMonth;
     std::array<QCheckBox *, 7> m_weekdays{}; ///< Monday first
 };

@@ -1,5 +1,6 @@
 #include "ui/trackers/trackereditdialog.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/inlinemessage.h"
@@ -153,6 +154,7 @@ void TrackerEditDialog::addNameAndKind()
     kindRow->addWidget(m_kind, 0, Qt::AlignTop);
     kindRow->addWidget(m_kindNote, 1);
     m_form->addRow(createBuddyLabel(tr("&Kind:"), m_kind), kindRow);
+    m_kindRow = kindRow;
 }
 
 void TrackerEditDialog::addGoal()
@@ -188,7 +190,7 @@ void TrackerEditDialog::addGoal()
 void TrackerEditDialog::addFieldsAndTarget(Mode mode)
 {
     const bool isStored = mode == Mode::Edit;
-    m_fields = new TrackerFieldsEditor(m_tracker.fields, isStored);
+    m_fields = new TrackerFieldsEditor(m_tracker, isStored);
     m_fields->setContentsMargins(0, 10, 0, 0);
     m_form->addRow(m_fields);
     m_targetNote = createEditorNote();
@@ -295,7 +297,7 @@ void TrackerEditDialog::addMoreOptions()
     row->addWidget(m_defaultValue);
     row->addWidget(note, 1);
     m_form->addRow(createBuddyLabel(tr("&Default value:"), m_defaultValue), row);
-    m_form->setRowVisible(row, m_tracker.defaultValue.has_value());
+    m_defaultValueRow = row;
     m_defaultValueError = addMessageRow(u"defaultValueMessage"_s);
     connect(m_defaultValue, &QLineEdit::textEdited, m_defaultValueError, &InlineMessage::clear);
 
@@ -308,13 +310,12 @@ void TrackerEditDialog::addMoreOptions()
     addExtraButton(button);
     button->setObjectName(u"moreOptionsButton"_s);
     button->setAutoDefault(false);
-    button->setToolTip(tr("Add fields and formulas, and set formats, a default value and a group"));
-    connect(button, &QPushButton::clicked, this, [this, button, row] {
+    button->setToolTip(tr("Show the other settings, such as fields, formulas and the group"));
+    connect(button, &QPushButton::clicked, this, [this, button] {
         m_fields->showAllOptions();
         m_formulas->showAllOptions();
         m_showsAllOptions = true;
         updateRows();
-        m_form->setRowVisible(row, true);
         m_fields->findChild<QLineEdit *>()->setFocus();
         button->hide();
     });
@@ -328,8 +329,13 @@ void TrackerEditDialog::updateRows()
         kindNote += u' ' + tr("The values of existing entries stay unchanged.");
     m_kindNote->setText(kindNote);
     m_kind->setAccessibleDescription(kindNote);
+    const SubjectTraits &traits = traitsOf(m_tracker);
+    m_form->setRowVisible(m_kindRow,
+                          m_showsAllOptions || traits.isGeneric || declaredTraitsOf(m_tracker).isGeneric);
     m_fields->setKind(kind);
     const bool isMeasurement = !m_fields->hasTotals();
+    const bool hasPeriod =
+        !isMeasurement && (m_fields->showsLimits() || (m_showsAllOptions && !traits.hasPortions));
     const auto period = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
     const bool isPeriodChanged =
         period != m_tracker.targetPeriod || m_targetDays->schedule() != m_tracker.targetDays;
@@ -340,31 +346,35 @@ void TrackerEditDialog::updateRows()
     if (!m_isPastChosen)
         m_appliesToPast->setChecked(!hasPastTarget && !m_fields->hasOnlyBudgets());
     if (!isMeasurement)
-        m_targetNote->setText(tr("Goal and budget are optional, and apply to the total of each period."));
+        m_targetNote->setText(tr("A target is optional, and applies to the total of each period."));
     else if (kind == TrackerKind::DailyTotal)
-        m_targetNote->setText(tr("The range is optional. A day whose total is outside it is marked."));
+        m_targetNote->setText(tr("A target is optional. A day whose total misses it is marked."));
     else
         m_targetNote->setText(
             tr("The range is optional. A value outside it is marked. Set one limit or both."));
+    m_form->setRowVisible(m_targetNote, m_fields->showsLimits());
     const TrackerField leading = m_fields->leadingField();
     m_formulas->setEditedFields(m_fields->shownFields());
-    const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
-                           m_tracker.visibleFields().size() == 1;
+    const bool suitsGoal = traits.hasGoal && kind == TrackerKind::Measurement &&
+                           leading.type == FieldType::Number && m_tracker.visibleFields().size() == 1;
     m_goal->setUnit(unitSymbol(leading.unit, locale()));
-    m_form->setRowVisible(
-        m_goalRow, isAveraged(Tracker{.kind = kind}.aggregationOf(leading)) &&
-                       (suitsGoal || m_showsAllOptions || leading.goal() || !m_goal->text().isEmpty()));
+    const bool canHaveGoal = isAveraged(Tracker{.kind = kind}.aggregationOf(leading));
+    m_form->setRowVisible(m_goalRow, leading.goal() || (canHaveGoal && (suitsGoal || m_showsAllOptions ||
+                                                                        !m_goal->text().isEmpty())));
     m_form->setRowVisible(m_formulas, m_showsAllOptions || !m_tracker.calculatedFields.isEmpty());
-    m_form->setRowVisible(m_targetPeriod, !isMeasurement);
+    m_form->setRowVisible(m_targetPeriod, hasPeriod);
     m_form->setRowVisible(m_targetDays,
                           !isMeasurement && period == PeriodUnit::Day && m_fields->hasMinimum());
     m_form->setRowVisible(m_monthStart,
-                          (!isMeasurement && period == PeriodUnit::Month) || m_tracker.monthStartDay != 1);
+                          (hasPeriod && period == PeriodUnit::Month) || m_tracker.monthStartDay != 1);
     m_form->setRowVisible(m_group, m_showsAllOptions || !m_tracker.group.isEmpty());
     for (DateTimeEdit *edit : std::as_const(m_reminderTimes))
         edit->setEnabled(m_reminder->isChecked());
     m_addTimeButton->setVisible(m_reminder->isChecked() && m_reminderTimes.size() < maximumReminderTimes);
-    m_form->setRowVisible(m_reminderDays, m_reminder->isChecked());
+    m_form->setRowVisible(m_reminder->parentWidget(), !traits.hasPortions);
+    m_form->setRowVisible(m_reminderDays, !traits.hasPortions && m_reminder->isChecked());
+    const bool hasDefaultValue = m_tracker.defaultValue && leading.type != FieldType::CheckMark;
+    m_form->setRowVisible(m_defaultValueRow, !traits.hasPortions && (hasDefaultValue || m_showsAllOptions));
 }
 
 bool TrackerEditDialog::eventFilter(QObject *watched, QEvent *event)
@@ -379,7 +389,9 @@ bool TrackerEditDialog::eventFilter(QObject *watched, QEvent *event)
 void TrackerEditDialog::fitContents()
 {
     layout()->activate();
-    const int missingHeight = m_form->totalHeightForWidth(m_scrollArea->width()) - m_scrollArea->height();
+    const int neededHeight = m_form->hasHeightForWidth() ? m_form->totalHeightForWidth(m_scrollArea->width())
+                                                         : m_form->totalSizeHint().height();
+    const int missingHeight = neededHeight - m_scrollArea->height();
     const int maximumHeight = availableClientArea(*this).height();
     if (missingHeight > 0 && height() < maximumHeight)
         resize(width(), std::min(height() + missingHeight, maximumHeight));
@@ -471,8 +483,7 @@ bool TrackerEditDialog::applyTo(Tracker &tracker)
     tracker.targetPeriod = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
     tracker.monthStartDay = m_monthStart->value();
     tracker.group = cleanText(*m_group);
-    if (!m_fields->applyTo(tracker) || !applyGoal(tracker) || !m_formulas->applyTo(tracker) ||
-        !applyReminder(tracker))
+    if (!m_fields->applyTo(tracker) || !applyGoal(tracker) || !m_formulas->applyTo(tracker))
         return false;
     if (!m_targetDays->isHidden() && !m_targetDays->schedule())
         return fail(m_targetDaysError, m_targetDays, tr("Select at least one day."));
@@ -480,12 +491,16 @@ bool TrackerEditDialog::applyTo(Tracker &tracker)
         tracker.targetDays = *m_targetDays->schedule();
     else if (m_hadTargetDaysRow)
         tracker.targetDays = {};
+    if (traitsOf(m_tracker).hasPortions) // Its questions stay open, because only they set the schedule.
+        return true;
+    tracker.isSetupPending = false;
+    if (!applyReminder(tracker))
+        return false;
     const auto defaultValue =
         TrackerFieldsEditor::parseOptional(*m_defaultValue, tracker.fields.first(), m_tracker.defaultValue);
     if (!defaultValue)
         return fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
     tracker.defaultValue = *defaultValue;
-    tracker.isSetupPending = false;
     return true;
 }
 

@@ -19,7 +19,11 @@ class ScheduleEdit;
 class ValueEdit;
 class TrackerFieldsEditor;
 
-/// Edits the definition of a new or existing tracker. Rarely needed options appear after More Options.
+/// Edits the definition of a new or existing tracker. At first, it shows the settings that fit the subject or
+/// are stored. The others appear after More Options.
+///
+/// The reminder and the default value of a tracker with portions are its schedule, which only the SetupPanel
+/// edits.
 class TrackerEditDialog final : public TrackerDialog
 {
     Q_OBJECT
@@ -73,6 +77,7 @@ private:
     QComboBox *m_color = nullptr;
     QComboBox *m_kind = nullptr;
     QLabel *m_kindNote = nullptr;
+    QLayout *m_kindRow = nullptr;
     TrackerFieldsEditor *m_fields = nullptr;
     QLabel *m_targetNote = nullptr;
     QComboBox *m_targetPeriod = nullptr;
@@ -92,6 +97,7 @@ private:
     QPushButton *m_addTimeButton = nullptr;
     ScheduleEdit *m_reminderDays = nullptr;
     InlineMessage *m_reminderError = nullptr;
+    QLayout *m_defaultValueRow = nullptr;
     QLineEdit *m_defaultValue = nullptr;
     InlineMessage *m_defaultValueError = nullptr;
 };

@@ -1,5 +1,6 @@
 #include "ui/trackers/trackerfieldseditor.h"
 
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/accessibility.h"
@@ -76,11 +77,15 @@ TrackerField asLimit(TrackerField field)
 
 } // namespace
 
-TrackerFieldsEditor::TrackerFieldsEditor(const QList<TrackerField> &fields, bool isStored, QWidget *parent)
+TrackerFieldsEditor::TrackerFieldsEditor(const Tracker &tracker, bool isStored, QWidget *parent)
     : QWidget(parent),
+      m_traits(traitsOf(tracker)),
+      m_initialKind(tracker.kind),
       m_isStored(isStored),
+      m_kind(tracker.kind),
       m_grid(new QGridLayout),
       m_nameHeading(new QLabel(tr("Field"))),
+      m_unitHeading(new QLabel(tr("Unit"))),
       m_formatHeading(new QLabel(tr("Format"))),
       m_addButton(createIconButton("add"_L1, tr("&Add Field"), tr("Record another value with each entry")))
 {
@@ -92,9 +97,9 @@ TrackerFieldsEditor::TrackerFieldsEditor(const QList<TrackerField> &fields, bool
     m_minimumHeading = new QLabel;
     m_maximumHeading = new QLabel;
     for (QLabel *heading :
-         {m_nameHeading, new QLabel(tr("Unit")), m_minimumHeading, m_maximumHeading, m_formatHeading})
+         {m_nameHeading, m_unitHeading, m_minimumHeading, m_maximumHeading, m_formatHeading})
         m_grid->addWidget(heading, 0, column++);
-    for (const TrackerField &field : fields)
+    for (const TrackerField &field : tracker.fields)
         addRow(field);
     layout->addWidget(m_addButton, 0, Qt::AlignLeft);
     m_addButton->setObjectName(u"addFieldButton"_s);
@@ -314,21 +319,72 @@ void TrackerFieldsEditor::setRowHidden(qsizetype index, bool isHidden)
     Q_EMIT edited();
 }
 
+bool TrackerFieldsEditor::showsUnit(const Row &row) const
+{
+    const bool fits = m_showsAllOptions || row.shown.type == FieldType::Number;
+    return !row.field.isHidden && (fits || !row.field.unit.isEmpty());
+}
+
+/// Returns true if \p row has an input for the Lower or the Upper limit. A stored or typed limit always has
+/// one, so that the user can remove it.
+bool TrackerFieldsEditor::showsLimit(const Row &row, SubjectTraits::Limits side) const
+{
+    if (row.field.isHidden)
+        return false;
+    const bool isLower = side == SubjectTraits::Limits::Lower;
+    if ((isLower ? row.field.minimum : row.field.maximum) ||
+        (isLower ? row.minimum : row.maximum)->isModified())
+        return true;
+    if (m_traits.hasPortions)
+        return false;
+    if (m_showsAllOptions || m_kind != m_initialKind)
+        return true;
+    return !row.shown.isIncome && (m_traits.limits == side || m_traits.limits == SubjectTraits::Limits::Both);
+}
+
+bool TrackerFieldsEditor::showsLimits() const
+{
+    return !m_minimumHeading->isHidden() || !m_maximumHeading->isHidden();
+}
+
+void TrackerFieldsEditor::updateHeadings()
+{
+    bool hasUnit = false;
+    bool hasLowerLimit = false;
+    bool hasUpperLimit = false;
+    bool hasMoney = false;
+    for (const Row &row : std::as_const(m_rows)) {
+        hasUnit = hasUnit || showsUnit(row);
+        hasLowerLimit = hasLowerLimit || showsLimit(row, SubjectTraits::Limits::Lower);
+        hasUpperLimit = hasUpperLimit || showsLimit(row, SubjectTraits::Limits::Upper);
+        hasMoney = hasMoney || (!row.field.isHidden && isCurrency(row.shown.unit));
+    }
+    const bool isRange = !hasTotals() && hasLowerLimit && hasUpperLimit;
+    const QString totalLimitText = hasMoney ? tr("Budget (at most)") : tr("Limit (at most)");
+    m_minimumHeading->setText(isRange ? tr("Range from") : tr("Goal (at least)"));
+    m_maximumHeading->setText(isRange ? tr("Range to") : totalLimitText);
+    const auto showColumn = [this](int column, QLabel *heading, bool isShown) {
+        heading->setVisible(isShown);
+        m_grid->setColumnStretch(column, isShown ? 2 : 0);
+    };
+    showColumn(FieldUnit, m_unitHeading, hasUnit);
+    showColumn(FieldMinimum, m_minimumHeading, hasLowerLimit);
+    showColumn(FieldMaximum, m_maximumHeading, hasUpperLimit);
+}
+
 void TrackerFieldsEditor::updateRows()
 {
     const auto visibleCount =
         std::ranges::count_if(m_rows, [](const Row &row) { return !row.field.isHidden; });
     const bool showsNames = m_showsAllOptions || visibleCount > 1;
     const bool hasRoom = visibleCount < maximumTrackerFields;
-    m_minimumHeading->setText(hasTotals() ? tr("Goal (at least)") : tr("Range from"));
-    m_maximumHeading->setText(hasTotals() ? tr("Budget (at most)") : tr("Range to"));
+    updateHeadings();
     m_nameHeading->setVisible(showsNames);
     m_formatHeading->setVisible(m_showsAllOptions);
     m_addButton->setVisible(m_showsAllOptions);
     m_addButton->setEnabled(hasRoom);
     m_grid->setColumnStretch(FieldName, showsNames ? 3 : 0);
-    for (const int column : {FieldUnit, FieldMinimum, FieldMaximum})
-        m_grid->setColumnStretch(column, 2);
+    m_grid->setColumnStretch(FieldRemove, showsNames ? 0 : 3); // A single input must not fill the row.
     for (const Row &row : std::as_const(m_rows)) {
         const bool isShown = !row.field.isHidden;
 
@@ -336,14 +392,15 @@ void TrackerFieldsEditor::updateRows()
         row.name->setVisible(isShown && showsNames);
         row.minimum->setAccessibleName(m_minimumHeading->text());
         row.maximum->setAccessibleName(m_maximumHeading->text());
-        for (QLineEdit *edit : {row.unit, row.minimum, row.maximum})
-            edit->setVisible(isShown);
+        row.unit->setVisible(showsUnit(row));
+        row.minimum->setVisible(showsLimit(row, SubjectTraits::Limits::Lower));
+        row.maximum->setVisible(showsLimit(row, SubjectTraits::Limits::Upper));
         row.format->setVisible(isShown && m_showsAllOptions);
         row.removeButton->setVisible(isShown && m_showsAllOptions && visibleCount > 1);
         const TrackerKind kind = Tracker{.kind = m_kind}.aggregationOf(row.shown);
         row.options->setVisible(isShown && m_showsAllOptions);
         row.kind->setVisible(visibleCount > 1 || row.shown.aggregation);
-        row.canRunBackward->setVisible(kind == TrackerKind::Meter);
+        row.canRunBackward->setVisible(kind == TrackerKind::Meter || row.field.canRunBackward);
         row.spendingSign->setVisible(kind == TrackerKind::Amount && isCurrency(row.shown.unit));
         row.ratingScale->setVisible(row.format->currentData() == QString(ratingFormat));
         row.removedNote->setVisible(offersRestore);

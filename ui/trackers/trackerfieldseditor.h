@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
+#include "models/subjects/subjecttraits.h"
 
 #include <QWidget>
 
@@ -18,19 +18,22 @@ class InlineMessage;
 
 /// Edits the fields of a tracker, with one row per field.
 ///
-/// At first, only the units and targets are shown, and the names if there are several fields.
+/// At first, only the units and limits that fit the subject or are stored are shown, and the names if there
+/// are several fields.
 class TrackerFieldsEditor final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// If \p isStored is true, entries may have values for \p fields, so removing one of them only hides it.
-    TrackerFieldsEditor(const QList<TrackerField> &fields, bool isStored, QWidget *parent = nullptr);
+    /// If \p isStored is true, entries may have values for the fields of \p tracker, so removing a field only
+    /// hides it.
+    TrackerFieldsEditor(const Tracker &tracker, bool isStored, QWidget *parent = nullptr);
 
     /// Also shows the formats, and the controls that add, remove and restore fields.
     void showAllOptions();
     void setKind(TrackerKind kind); ///< sets the default of the fields
     bool hasTotals() const;         ///< true if a visible field is an amount or a meter
+    bool showsLimits() const;       ///< true if a field has an input for a limit
     bool isTargetChanged() const;
     /// Returns the first visible field with its edited unit and format.
     TrackerField leadingField() const;
@@ -81,17 +84,23 @@ private:
     void addOptions(Row &row);
     void handleFormatChange(qsizetype index);
     void setRowHidden(qsizetype index, bool isHidden);
+    bool showsUnit(const Row &row) const;
+    bool showsLimit(const Row &row, SubjectTraits::Limits side) const;
+    void updateHeadings();
     void updateRows();
     bool isRestorable(const Row &row) const { return m_isStored && !row.field.key.isEmpty(); }
     static TrackerField withFormat(const Row &row);
     std::optional<TrackerField> readRow(const Row &row, const Tracker &tracker) const;
 
+    const SubjectTraits &m_traits;
+    TrackerKind m_initialKind;
     bool m_isStored;
     bool m_showsAllOptions = false;
-    TrackerKind m_kind = TrackerKind::Measurement;
+    TrackerKind m_kind;
     QList<Row> m_rows;
     QGridLayout *m_grid;
     QLabel *m_nameHeading;
+    QLabel *m_unitHeading;
     QLabel *m_formatHeading;
     QLabel *m_minimumHeading = nullptr;
     QLabel *m_maximumHeading = nullptr;

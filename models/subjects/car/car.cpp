@@ -33,7 +33,13 @@ class CarSubject final : public MeterSubject
     Q_DECLARE_TR_FUNCTIONS(CarSubject)
 
 public:
-    CarSubject() : MeterSubject({.name = u"car"_s, .hasRefunds = false, .leadsWithRatio = true}) {}
+    CarSubject()
+        : MeterSubject({.name = u"car"_s,
+                        .hasRefunds = false,
+                        .leadsWithRatio = true,
+                        .limits = SubjectTraits::Limits::None})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &locale) const override
     {

@@ -18,7 +18,10 @@ class HabitSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(HabitSubject)
 
 public:
-    HabitSubject() : Subject({.name = u"habit"_s, .hasCheckedDays = true}) {}
+    HabitSubject()
+        : Subject({.name = u"habit"_s, .hasCheckedDays = true, .limits = SubjectTraits::Limits::None})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

@@ -14,7 +14,10 @@ class JournalSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(JournalSubject)
 
 public:
-    JournalSubject() : Subject({.name = u"journal"_s, .isMainlyNote = true}) {}
+    JournalSubject()
+        : Subject({.name = u"journal"_s, .isMainlyNote = true, .limits = SubjectTraits::Limits::None})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

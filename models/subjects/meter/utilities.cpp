@@ -22,7 +22,11 @@ public:
         bool asksForEnergyContent = false;
     };
 
-    explicit UtilitySubject(const Utility &utility) : MeterSubject({utility.name}), m_utility(utility) {}
+    explicit UtilitySubject(const Utility &utility)
+        : MeterSubject({.name = utility.name, .limits = SubjectTraits::Limits::Upper}),
+          m_utility(utility)
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

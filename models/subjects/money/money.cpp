@@ -18,7 +18,10 @@ class MoneySubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(MoneySubject)
 
 public:
-    MoneySubject() : Subject({.name = u"money"_s, .hasPayments = true}) {}
+    MoneySubject()
+        : Subject({.name = u"money"_s, .hasPayments = true, .limits = SubjectTraits::Limits::Upper})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &locale) const override
     {

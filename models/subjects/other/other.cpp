@@ -12,7 +12,7 @@ class OtherSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(OtherSubject)
 
 public:
-    OtherSubject() : Subject({.name = u"other"_s, .isGeneric = true}) {}
+    OtherSubject() : Subject({.name = u"other"_s, .isGeneric = true, .hasGoal = true}) {}
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

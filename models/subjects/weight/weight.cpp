@@ -20,6 +20,7 @@ public:
     WeightSubject()
         : Subject({.name = u"weight"_s,
                    .showsLatestResult = true,
+                   .hasGoal = true,
                    .heightKey = heightKey,
                    .valueRules = valueRules()})
     {

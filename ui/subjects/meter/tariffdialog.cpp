@@ -29,8 +29,9 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
       m_currencyMessage(new InlineMessage),
       m_grid(new QGridLayout)
 {
-    m_meters.removeIf(
-        [&tracker](const TrackerField &field) { return tracker.aggregationOf(field) != TrackerKind::Meter; });
+    m_meters.removeIf([&tracker](const TrackerField &field) {
+        return tracker.aggregationOf(field) != TrackerKind::Meter && field.tariffs.isEmpty();
+    });
     addWidget(createWrappingLabel(
         tr("Each price applies from its date until the next one. To remove a price, clear it.")));
     const bool hasMeterColumn = m_meters.size() > 1;
