@@ -4,6 +4,7 @@
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
+#include "ui/editor/entrylookup.h"
 #include "ui/subjects/journal/journaledit.h"
 
 #include <QKeyEvent>
@@ -17,6 +18,15 @@
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+bool usuallyHasLabels(const SubjectTraits &traits)
+{
+    return traits.isGeneric || traits.hasPayments || traits.hasMeansByLabel;
+}
+
+} // namespace
 
 EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     : QWidget(parent),
@@ -57,7 +67,11 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     });
 }
 
-void EntryForm::setLookup(const EntryLookup *lookup) { m_inputs->setLookup(lookup); }
+void EntryForm::setLookup(const EntryLookup *lookup)
+{
+    m_lookup = lookup;
+    m_inputs->setLookup(lookup);
+}
 
 void EntryForm::setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
 
@@ -72,7 +86,11 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
             m_drafts[*previousId] = previous;
         m_defaultLabel.clear();
         showDraft(id ? m_drafts.take(*id) : Draft());
+        m_usedLabels = id && m_lookup ? m_lookup->labels(*id) : QStringList();
+        m_inputs->setLabelHidden(m_usedLabels.isEmpty());
     }
+    if (!tracker || usuallyHasLabels(traitsOf(*tracker)))
+        m_inputs->setLabelHidden(false);
     setJournal(tracker && traitsOf(*tracker).isMainlyNote ? id : std::nullopt);
 }
 

@@ -41,6 +41,9 @@ public:
     /// Each tracker has a draft of its own, which reappears when the form returns to that tracker. Call this
     /// again if the definition of the tracker changes.
     void setTracker(const std::optional<Tracker> &tracker);
+    /// Returns the labels that the tracker had when the form switched to it. Without any, the form has an
+    /// input for the label only if the subject needs one.
+    const QStringList &usedLabels() const { return m_usedLabels; }
     /// Gives new entries the label \p label until the tracker changes. A label that the user has typed stays.
     void setDefaultLabel(const QString &label);
     /// Replaces the text of the open journal. Does not emit journalTextChanged().
@@ -90,6 +93,8 @@ private:
     TimestampEdit *m_time;
     JournalEdit *m_journalEdit;
     std::optional<RecordId> m_journalId; ///< the id of the tracker if it is a journal
+    const EntryLookup *m_lookup = nullptr;
+    QStringList m_usedLabels;
     QString m_defaultLabel;
     std::optional<RecordId> m_trackerId;
     QMap<RecordId, Draft> m_drafts; ///< the unsaved input for the other trackers

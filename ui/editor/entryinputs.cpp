@@ -466,6 +466,8 @@ ValueInput *EntryInputs::firstShownInput() const
 
 void EntryInputs::updateLabelButtons()
 {
+    if (!label().isEmpty())
+        setLabelHidden(false);
     const EntryStyle style = entryStyleOf(m_tracker);
     m_labelButtons->setChoices(style.labelTexts());
     m_labelButtons->parentWidget()->setHidden(style.labels.isEmpty());
@@ -530,6 +532,11 @@ void EntryInputs::setTexts(const QMap<QString, QString> &texts)
 QString EntryInputs::label() const { return m_label->text(); }
 
 void EntryInputs::setLabel(const QString &label) { m_label->setText(label); }
+
+void EntryInputs::setLabelHidden(bool hidden)
+{
+    m_label->parentWidget()->setHidden(hidden && label().isEmpty());
+}
 
 void EntryInputs::setValueTexts(const QMap<QString, QString> &texts)
 {

@@ -67,6 +67,8 @@ public:
     void setTexts(const QMap<QString, QString> &texts);
     QString label() const;
     void setLabel(const QString &label);
+    /// Hides or shows the input for the label. It appears by itself when it gets a text.
+    void setLabelHidden(bool hidden);
 
     /// Returns the entry with the time \p recordedAt and the optional fields \p otherTexts. Inputs that are
     /// unchanged since setEntry() keep their stored values.

@@ -46,6 +46,24 @@ private Q_SLOTS:
         m_lookup.usedLabels = LabelLookup().usedLabels;
     }
 
+    void labelAppearsIfTrackerOrDraftHasOne()
+    {
+        const auto hasLabel = [](const EntryForm &form) {
+            return !visibleChildren<QWidget>(form, "quickEntryLabel").isEmpty();
+        };
+        Tracker weight = testtrackers::predefined(u"weight"_s, QLocale::c());
+        EntryForm form(m_clock);
+        form.setLookup(&m_lookup);
+        form.setTracker(weight);
+        QVERIFY(hasLabel(form));
+        m_lookup.usedLabels.clear();
+        weight.id = testtrackers::idOf("Other");
+        form.setTracker(weight);
+        QVERIFY(!hasLabel(form));
+        form.setDefaultLabel(u"Gym"_s);
+        QVERIFY(hasLabel(form));
+    }
+
     void savesTypedEntries_data()
     {
         QTest::addColumn<QString>("templateId");
