@@ -35,6 +35,13 @@ void SidebarModel::setViewState(const ViewState &viewState)
     updateRows(m_trackers);
 }
 
+QList<double> SidebarModel::sparkline(const Tracker &tracker) const
+{
+    const SubjectTraits &traits = traitsOf(tracker);
+    return traits.hasCheckedDays || traits.hasPortions ? QList<double>()
+                                                       : m_summaries.value(tracker.id).sparkline;
+}
+
 std::optional<SyncState> SidebarModel::problemAt(const QModelIndex &index) const
 {
     if (rowAt(index).destination.page != Destination::Page::NotSynced)

@@ -51,7 +51,7 @@ public:
     /// Returns SyncState::NeedsAttention or SyncState::Conflict for the row of Not Synced if a change has
     /// that state.
     std::optional<SyncState> problemAt(const QModelIndex &index) const;
-    QList<double> sparkline(const Tracker &tracker) const { return m_summaries.value(tracker.id).sparkline; }
+    QList<double> sparkline(const Tracker &tracker) const; ///< empty for checked days and for portions
 
     int rowCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;
