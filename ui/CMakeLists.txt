@@ -81,6 +81,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   mainwindow/desktopintegration.cpp mainwindow/desktopintegration.h
   mainwindow/leaveconfirmation.cpp mainwindow/leaveconfirmation.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
+  mainwindow/noticebutton.cpp mainwindow/noticebutton.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
   mainwindow/resultmessage.cpp mainwindow/resultmessage.h
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
@@ -97,6 +98,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   pages/omissionnotice.cpp pages/omissionnotice.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
+  pages/settingbuttons.cpp pages/settingbuttons.h
   pages/setuppanel.cpp pages/setuppanel.h
   pages/sidebardrawer.cpp pages/sidebardrawer.h
   pages/trackernotice.cpp pages/trackernotice.h
@@ -147,6 +149,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/searchmarks.cpp widgets/searchmarks.h
+  widgets/steadyarea.cpp widgets/steadyarea.h
   widgets/undokeyrouter.cpp widgets/undokeyrouter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
 target_link_libraries(daybook_ui PUBLIC daybook_credentials daybook_formats daybook_items daybook_widgets

@@ -9,6 +9,7 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
+#include "ui/widgets/steadyarea.h"
 
 #include <QMessageBox>
 #include <QPushButton>
@@ -54,7 +55,11 @@ TrackerController::TrackerController(const ControllerContext &context)
         offerToRestore(reminder, tr("The reminder returns in %n minute(s).", nullptr,
                                     int(ReminderMarks::snoozeDuration.count())));
     });
+    context.state.setStarting(true);
     readTrackers();
+    SteadyArea *area = &context.pages.steadyArea();
+    area->setLoading(!context.state.trackers().listed().isEmpty());
+    connect(&m_loader, &StatisticsLoader::finished, area, [area] { area->setLoading(false); });
     m_today = context.state.calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);
     m_minuteTimer.setTimerType(Qt::PreciseTimer);
@@ -211,8 +216,7 @@ void TrackerController::showTrackers(const TrackerList &trackers, const AccountS
         m_context.state.setCalendar(Calendar(settings));
     m_context.state.setTrackers(trackers);
     m_reminders.setTrackers(trackers, settings.dayStartHour);
-    if (m_areRemindersStarted)
-        m_reminders.check();
+    m_reminders.check();
 }
 
 void TrackerController::showOverview(const TrackerOverview &overview)
@@ -249,7 +253,7 @@ void TrackerController::checkTime()
     const Instant now = m_clock.now();
     m_minuteTimer.start(minute - now.time_since_epoch() % minute);
     const QDate today = m_context.state.calendar().dayAt(now);
-    m_areRemindersStarted = true;
+    m_context.state.setStarting(false);
     if (std::exchange(m_today, today) == today)
         return m_reminders.check();
     m_loader.reload(); // The summaries, the reminders and the due items depend on the day.

@@ -46,7 +46,6 @@ private:
     DialogPointer<QDialog> m_duplicatesPrompt;
     JobQueue m_countJobs;
     QTimer m_minuteTimer;
-    bool m_areRemindersStarted = false;
     bool m_hasSharedSettings = false; ///< also after a failure, which would otherwise repeat
 };
 

@@ -3,6 +3,7 @@
 #include "app/controllers/accountsession.h"
 #include "app/desktop/application.h"
 #include "app/profile/sampledata.h"
+#include "ui/widgets/steadyarea.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -34,7 +35,9 @@ Result<void> SampleWindow::createApplication()
                                       tr("This window has sample data. It is deleted with all of your "
                                          "changes when you close the window.")));
     EntryStore &store = m_application->session()->store();
-    return saveSampleData(store, createSampleData(store.handle().clock->now()));
+    TRY(saveSampleData(store, createSampleData(store.handle().clock->now())));
+    m_application->window().pages().steadyArea().setLoading(true);
+    return {};
 }
 
 void SampleWindow::close()

@@ -31,6 +31,8 @@ void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &reques
 {
     const bool isSameTracker = request && m_request && request->trackerId == m_request->trackerId;
     m_request = request;
+    m_statistics.isRunning = false;
+    m_unlikelyEntries.isRunning = false;
     m_statistics.lastResult = {};
     loadStatistics();
     if (!isSameTracker)
@@ -124,6 +126,7 @@ void StatisticsLoader::emitSearchTotals()
 template<typename Value, typename Read>
 void StatisticsLoader::load(Channel<Value> &channel, Read read, void (StatisticsLoader::*changed)())
 {
+    channel.isRunning = true;
     channel.scheduler.run(
         [database = m_database, now = m_database.clock->now(),
          read = std::move(read)](const Progress &progress) -> Result<Value> {
@@ -131,12 +134,15 @@ void StatisticsLoader::load(Channel<Value> &channel, Read read, void (Statistics
             return read(ReadingQuery(*reader, progress), now);
         },
         [this, &channel, changed](const Result<Value> &result) {
+            channel.isRunning = false;
             if (!result) {
                 Q_EMIT loadFailed(result.error());
             } else if (channel.lastResult != *result) {
                 channel.lastResult = *result;
                 (this->*changed)();
             }
+            if (!m_overview.isRunning && !m_statistics.isRunning && !m_unlikelyEntries.isRunning)
+                Q_EMIT finished();
         });
 }
 

@@ -39,6 +39,7 @@ Q_SIGNALS:
     void searchTotalsLoaded(const daybook::SearchTotals &totals);
     /// Emitted instead of these signals if a load fails.
     void loadFailed(const daybook::Error &error);
+    void finished(); ///< Emitted after the result of a load if no other load is running.
 
 private:
     /// The state of one kind of load. The kinds run in parallel, so that none delays the others.
@@ -47,6 +48,7 @@ private:
     {
         RefreshScheduler scheduler;
         std::optional<Value> lastResult = {};
+        bool isRunning = false;
     };
 
     void loadOverview();

@@ -486,7 +486,7 @@ private Q_SLOTS:
         QVERIFY(childNamed<InlineMessage>(m_home->window(), "setupMessage")->text().contains(u"6:60"));
         m_home->replaceText(u"6:00 AM\n"_s);
         m_home->openTracker(u"Sleep"_s);
-        const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
+        const auto *reminder = childNamed<QWidget>(m_home->window(), "noticeButton");
         WAIT_VERIFY(reminder->isVisible());
 
         m_home->trigger("todayPageAction");
@@ -535,6 +535,7 @@ private Q_SLOTS:
         second.note = u"In the rain"_s;
         QVERIFY(m_home->store().addEntry(checked(second)));
         m_home->trigger("todayPageAction");
+        m_home->press(Qt::Key_Tab);
         WAIT_VERIFY(m_home->focusWidget()->accessibleName().contains(
             QCoreApplication::translate("CalendarRenderer", "done")));
         m_home->type(u" "_s);
@@ -779,7 +780,8 @@ private Q_SLOTS:
         m_home->answerQuestion(2, u"5:00 AM, 11:00 AM\n"_s);
         m_home->addEntry(u"120/80"_s, {QDate::currentDate(), {5, 10}});
         m_home.emplace(m_folder->filePath(u"home"_s));
-        WAIT_COMPARE(m_home->window().state().dueReminders().size(), 1);
+        WAIT_VERIFY(!m_home->window().state().summaries().isEmpty());
+        QCOMPARE(m_home->window().state().dueReminders().size(), 1); // A later row would move the page.
         QVERIFY(visibleChildren<QLabel>(m_home->window(), "dueText").first()->text().contains(u"5:10"));
         m_home->activate("reminderDoneButton"); // A reading needs its values.
         QCOMPARE(m_home->trackers(), u"Blood Pressure 1"_s);

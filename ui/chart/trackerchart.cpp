@@ -93,16 +93,12 @@ TrackerChart::TrackerChart(QWidget *parent)
       m_view(new ChartView),
       m_calendar(new HabitCalendar),
       m_doses(new DoseTable),
-      m_labels(new LabelBreakdown),
-      m_budgetsButton(new QPushButton(tr("Budgets…"))),
-      m_labelPanel(new QWidget)
+      m_labels(new LabelBreakdown)
 {
     m_view->setObjectName(u"chartView"_s);
     m_calendar->setObjectName(u"habitCalendar"_s);
     m_doses->setObjectName(u"doseTable"_s);
     m_labels->setObjectName(u"labelBreakdown"_s);
-    m_budgetsButton->setObjectName(u"labelBudgetsButton"_s);
-    m_budgetsButton->setToolTip(tr("Set a budget for each label"));
     for (QLabel *label : {m_fieldLabel, m_caption}) {
         label->setTextFormat(Qt::PlainText);
         label->setForegroundRole(QPalette::PlaceholderText);
@@ -119,20 +115,14 @@ TrackerChart::TrackerChart(QWidget *parent)
     column->addWidget(m_view, 1);
     column->addWidget(m_calendar, 1);
     column->addWidget(m_doses, 1);
-    auto *labelColumn = new QVBoxLayout(m_labelPanel);
-    labelColumn->setContentsMargins(0, 0, 0, 0);
-    labelColumn->setSpacing(2);
-    labelColumn->addWidget(m_labels, 1);
-    labelColumn->addWidget(m_budgetsButton, 0, Qt::AlignRight);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(fontMetrics().height());
     row->addLayout(column, 3);
-    row->addWidget(m_labelPanel, 1);
-    chainTabOrder(m_view, {m_calendar, m_doses, m_labels, m_budgetsButton});
+    row->addWidget(m_labels, 1);
+    chainTabOrder(m_view, {m_calendar, m_doses, m_labels});
 
     connect(m_labels, &LabelBreakdown::labelActivated, this, &TrackerChart::labelActivated);
-    connect(m_budgetsButton, &QPushButton::clicked, this, &TrackerChart::labelBudgetsRequested);
     updateLegend();
 }
 
@@ -189,8 +179,7 @@ void TrackerChart::updateLegend()
     m_fieldLabel->setVisible(buttonCount == 0 && !showsDoses);
     m_caption->setText(chart.isCalendar() ? m_calendar->caption() : chart.caption());
     m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
-    m_labelPanel->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
-    m_budgetsButton->setVisible(traitsOf(chart.statistics().tracker).hasPayments);
+    m_labels->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
 }
 
 void TrackerChart::changeEvent(QEvent *event)

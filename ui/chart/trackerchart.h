@@ -7,7 +7,6 @@
 #include <optional>
 
 class QLabel;
-class QPushButton;
 
 namespace daybook {
 
@@ -40,7 +39,6 @@ public:
 Q_SIGNALS:
     /// Emitted when the user clicks \p label in the totals by label, or presses Enter on it.
     void labelActivated(const QString &label);
-    void labelBudgetsRequested(); ///< Emitted when the user clicks the button below the totals by label.
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -56,8 +54,6 @@ private:
     HabitCalendar *m_calendar;
     DoseTable *m_doses;
     LabelBreakdown *m_labels;
-    QPushButton *m_budgetsButton;
-    QWidget *m_labelPanel;                               ///< contains `m_labels` and `m_budgetsButton`
     QHash<RecordId, QHash<QString, bool>> m_shownFields; ///< by tracker id and field key
 };
 

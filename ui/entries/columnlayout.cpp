@@ -176,6 +176,15 @@ void ColumnLayout::restoreState(const QStringList &state)
     updateWidths();
 }
 
+void ColumnLayout::setBadgeAvailable(bool isAvailable)
+{
+    QAction *action = m_visibilityActions.value(Column::Badge);
+    if (action->isVisible() == isAvailable)
+        return;
+    action->setVisible(isAvailable);
+    updateWidths();
+}
+
 void ColumnLayout::updateColumns()
 {
     const EntryTableModel *model = m_table->entryModel();
@@ -240,7 +249,8 @@ void ColumnLayout::updateWidths()
     QMap<int, int> widths;
     int spare = m_table->viewport()->width();
     for (const int column : visualOrder()) {
-        const bool isInFeed = column == Column::Note || column == Column::Badge;
+        const bool isInFeed = column == Column::Note ||
+                              (column == Column::Badge && m_visibilityActions.value(column)->isVisible());
         if (m_columns.isMainlyNote() ? !isInFeed : !isColumnShown(column))
             continue;
         const int userWidth = m_userWidths.value(column);

@@ -34,6 +34,8 @@ public:
     /// defaults.
     void restoreState(const QStringList &state);
 
+    /// Offers the column of the sync states, or removes it. The user's choice for it is kept.
+    void setBadgeAvailable(bool isAvailable);
     /// Adapts to the columns of the model. Call this after a model reset and after the header data changes.
     void updateColumns();
     void updateFontMetrics();

@@ -1,6 +1,5 @@
 #include "ui/mainwindow/bannerarea.h"
 
-#include "sync/internal/widgets/accessibility.h"
 #include "ui/widgets/controls.h"
 
 #include "ui/actions/mainwindowactions.h"
@@ -13,7 +12,6 @@
 #include <QEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QSystemTrayIcon>
 
 namespace daybook {
 
@@ -26,7 +24,6 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new Banner),
       m_invalidRecordsLabel(createWrappingLabel()),
-      m_reminderLabel(createWrappingLabel()),
       m_state(state)
 {
     auto *column = new QVBoxLayout(this);
@@ -65,17 +62,9 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     m_invalidRecordsBanner->setContents("needs-attention"_L1, m_invalidRecordsLabel, detailsButton);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
-    QAction *today = actions.pageAction(Destination::Page::Today);
-    m_reminderBanner = addBanner(
-        "reminder", "waiting", m_reminderLabel,
-        createButtonRow({{"openReminderButton", tr("Go to Today"), [today] { today->trigger(); }}}));
-    QLabel *offer = createWrappingLabel();
-    if (QSystemTrayIcon::isSystemTrayAvailable())
-        offer->setText(tr("Reminders appear only while Daybook is running. It can start at login, and keep "
-                          "running after you close the window."));
-    else
-        offer->setText(tr("Reminders appear only while Daybook is running. It can start at login. Minimize "
-                          "its window instead of closing it."));
+    QLabel *offer = createWrappingLabel(
+        tr("Reminders appear only while Daybook is running. It can start at login, and keep "
+           "running after you close the window."));
     m_reminderOffer = addBanner("reminderOffer", "waiting", offer,
                                 createButtonRow({{"acceptReminderOfferButton", tr("Keep Running"),
                                                   [this] { Q_EMIT reminderOfferAnswered(true); }},
@@ -125,28 +114,10 @@ void BannerArea::updateStatus(const ViewState &viewState)
 void BannerArea::setCurrentPage(const Destination &destination)
 {
     m_destination = destination;
-    updateReminderBanner();
     updateProblemBanner();
 }
 
-void BannerArea::setReminder(const QString &text)
-{
-    if (!text.isEmpty() && text != m_reminderLabel->text())
-        announce(this, text);
-    m_reminderLabel->setText(text);
-    updateReminderBanner();
-}
-
 void BannerArea::setReminderOfferVisible(bool visible) { m_reminderOffer->setVisible(visible); }
-
-void BannerArea::updateReminderBanner()
-{
-    const auto isListed = [this](const DueReminder &reminder) {
-        return m_destination.page == Destination::Page::Today ||
-               m_destination == Destination::forTracker(reminder.trackerId);
-    };
-    m_reminderBanner->setHidden(std::ranges::all_of(m_state.dueReminders(), isListed));
-}
 
 void BannerArea::setProfileNotice(const QString &text)
 {

@@ -27,9 +27,6 @@ public:
 
     /// Hides the banner about errors and conflicts while \p destination is Not Synced.
     void setCurrentPage(const Destination &destination);
-    /// Shows \p text about the due reminders on the pages that do not list all of them. Hides it if it is
-    /// empty.
-    void setReminder(const QString &text);
     /// Offers to keep Daybook running and to start it at login; see reminderOfferAnswered().
     void setReminderOfferVisible(bool visible);
     /// Shows \p text, which explains that the window belongs to a temporary profile.
@@ -51,7 +48,6 @@ private:
                             const QString &buttonText, QAction *action);
 
     void updateProblemBanner();
-    void updateReminderBanner();
 
     Banner *m_profileBanner = nullptr;
     Banner *m_signInBanner = nullptr;
@@ -66,8 +62,6 @@ private:
     Banner *m_invalidRecordsBanner;
     QLabel *m_invalidRecordsLabel;
     BackupBanners *m_backupBanners = nullptr;
-    Banner *m_reminderBanner = nullptr;
-    QLabel *m_reminderLabel;
     Banner *m_reminderOffer = nullptr;
     const AccountState &m_state;
     Destination m_destination;

@@ -20,7 +20,7 @@ public:
     struct Options
     {
         bool showsNotifications = true;
-        bool keepsRunning = false; ///< Closing the window hides it in the system tray.
+        bool keepsRunning = false; ///< Closing the window hides it in the system tray, or else minimizes it.
     };
 
     /// \p actions must outlive this object.

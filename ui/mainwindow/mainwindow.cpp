@@ -1,5 +1,7 @@
 #include "ui/mainwindow/mainwindow.h"
 
+#include "models/subjects/subject.h"
+#include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
@@ -12,6 +14,7 @@
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/desktopintegration.h"
 #include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/noticebutton.h"
 #include "ui/mainwindow/notificationpolicy.h"
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
@@ -104,28 +107,37 @@ void MainWindow::updateStatus(const ViewState &status)
 {
     m_message->updateStatus(status);
     m_actions.updateForState(status);
+    m_browser->table().columnLayout().setBadgeAvailable(!status.account.isLocalOnly());
     m_leaveConfirmation->dismissIfOutdated();
 }
 
 void MainWindow::announceReminders()
 {
+    if (m_state.isStarting())
+        return;
     const QDate today = m_state.calendar().dayAt(m_clock.now());
-    QStringList titles;
+    QSet<std::pair<RecordId, qint64>> due;
     QStringList lines;
     for (const DueReminder &reminder : m_state.dueReminders()) {
         const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
-        titles += tracker.title();
+        due.insert({tracker.id, toEpochMilliseconds(reminder.time.at)});
         //: A tracker, and the time at which it is due
         lines +=
             tr("%1: %2").arg(tracker.title(), DueItemList::reminderText(reminder, tracker, today, locale()));
     }
-    //: %1 is a list of trackers.
-    m_banners->setReminder(
-        titles.isEmpty() ? QString() : tr("Reminder: an entry is due for %1.").arg(titles.join(u", "_s)));
-    m_desktop->notificationPolicy().setReminder(lines.join(u'\n'));
+    const bool isNew = !std::exchange(m_announcedReminders, due).contains(due);
+    if (isNew)
+        announce(this, lines.join(u'\n'));
+    m_desktop->notificationPolicy().setReminder(lines.join(u'\n'), isNew);
 }
 
-void MainWindow::showTracker(const RecordId &id) { m_pages->activatePage(Destination::forTracker(id)); }
+void MainWindow::showTracker(const RecordId &id)
+{
+    if (traitsOf(m_state.trackers().forId(id)).hasPortions) // The user may expect to type its name.
+        m_pages->activatePage(Destination::forTracker(id));
+    else
+        m_pages->startEntry(id);
+}
 
 QVariantMap MainWindow::saveUiState() const
 {
@@ -202,6 +214,13 @@ void MainWindow::closeEvent(QCloseEvent *event)
         hide();
     } else if (m_desktop->isSessionEnding() && m_state.status().isTemporaryProfile) {
         event->accept(); // Emitting closed() would delete the profile without a confirmation.
+    } else if (m_desktop->options().keepsRunning && !m_desktop->isSessionEnding() &&
+               !m_state.status().isTemporaryProfile) {
+        Q_EMIT uiStateChanged();
+        event->ignore();
+        m_message->showSuccess(
+            tr("Daybook keeps running for your reminders. To end it, choose File > Quit."));
+        setWindowState(windowState() | Qt::WindowMinimized);
     } else {
         event->setAccepted(confirmQuit());
     }
@@ -234,10 +253,15 @@ void MainWindow::setupUi()
     sidebarButton->setDefaultAction(m_actions.sidebar);
     sidebarButton->setAutoRaise(true);
     sidebarButton->setFocusPolicy(Qt::NoFocus);
-    if (menuBar()->isNativeMenuBar())
+    auto *noticeButton = new NoticeButton(m_state, *m_pages);
+    if (menuBar()->isNativeMenuBar()) {
         statusBar()->insertWidget(0, sidebarButton);
-    else
+        statusBar()->addPermanentWidget(noticeButton);
+    } else {
         menuBar()->setCornerWidget(sidebarButton, Qt::TopLeftCorner);
+        menuBar()->setCornerWidget(noticeButton, Qt::TopRightCorner);
+    }
+    noticeButton->hide();
     sidebarButton->hide();
     connect(m_pages, &PageArea::sidebarCollapsedChanged, sidebarButton, &QWidget::setVisible);
     resize(QSize(1200, 780).boundedTo(availableClientArea(*this).size()));

@@ -112,6 +112,7 @@ private:
     InspectorDock *m_inspector = nullptr;
     QDialog *m_userGuide = nullptr;
     QString m_dataFolder;
+    QSet<std::pair<RecordId, qint64>> m_announcedReminders; ///< the tracker and the due time of each
 };
 
 } // namespace daybook

@@ -55,8 +55,10 @@ void NotificationPolicy::updateStatus(const ViewState &viewState)
     }
 }
 
-void NotificationPolicy::setReminder(const QString &text)
+void NotificationPolicy::setReminder(const QString &text, bool isNew)
 {
+    if (!isNew && !m_isShown[static_cast<size_t>(Notification::Reminder)])
+        return;
     const bool shouldShow = !text.isEmpty() && m_isEnabled && !QApplication::activeWindow();
     if (!shouldShow)
         return withdraw(Notification::Reminder);

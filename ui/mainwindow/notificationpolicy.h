@@ -23,8 +23,9 @@ class NotificationPolicy final : public QObject
 public:
     explicit NotificationPolicy(const AccountState &state, QObject *parent = nullptr);
 
-    /// Shows the reminder \p text unless Daybook is active. An empty \p text withdraws the reminder.
-    void setReminder(const QString &text);
+    /// Shows the reminder \p text unless Daybook is active. An empty \p text withdraws the reminder. Unless
+    /// \p isNew is true, only updates a reminder that is still shown.
+    void setReminder(const QString &text, bool isNew);
     void setEnabled(bool enabled);
 
 Q_SIGNALS:

@@ -14,6 +14,7 @@
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/pages/omissionnotice.h"
+#include "ui/pages/settingbuttons.h"
 #include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/recurring/dueitemlist.h"
@@ -96,6 +97,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_fieldBox(new QComboBox),
       m_labelBox(new QComboBox),
       m_allLabelsButton(new QPushButton(tr("Show All"))),
+      m_settingButtons(new SettingButtons(actions)),
       m_filters(new QWidget),
       m_notice(new TrackerNotice),
       m_omissionNotice(new OmissionNotice),
@@ -110,9 +112,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     setupUi();
     connectActions();
     connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
-    connect(&state, &AccountState::dueItemsChanged, this, &EntryPage::updateSections);
-    connect(&state, &AccountState::dueRemindersChanged, this, &EntryPage::updateSections);
-    connect(&state, &AccountState::summariesChanged, this, &EntryPage::updateSections);
+    connect(m_dueItems, &DueItemList::rowsChanged, this, &EntryPage::updateSections);
     connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
@@ -124,13 +124,13 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_chart, &TrackerChart::labelActivated, this, &EntryPage::setLabelFilter);
-    connect(m_chart, &TrackerChart::labelBudgetsRequested, actions.labelBudgets, &QAction::trigger);
     connect(&m_browser->table(), &EntryTableView::labelClicked, this, &EntryPage::setLabelFilter);
     connect(m_allLabelsButton, &QPushButton::clicked, this, [this] {
         m_labelBox->setFocus(); // The button disappears.
         setLabelFilter(std::nullopt);
     });
     connect(m_settingsButton, &QToolButton::clicked, m_setup, &SetupPanel::toggle);
+    connect(m_settingButtons, &SettingButtons::scheduleRequested, m_setup, &SetupPanel::toggle);
     connect(m_setup, &SetupPanel::visibilityChanged, this, &EntryPage::updateSections);
     connect(m_setup, &SetupPanel::finished, this, &EntryPage::focusFirstInput);
     connect(m_moreButton, &QToolButton::clicked, this, [this] {
@@ -190,6 +190,7 @@ void EntryPage::setupUi()
     m_allLabelsButton->hide();
     auto *filterRow = new QHBoxLayout(m_filters);
     filterRow->setContentsMargins({});
+    filterRow->addWidget(m_settingButtons);
     filterRow->addStretch();
     filterRow->addWidget(m_fieldBox);
     filterRow->addWidget(m_labelBox);
@@ -265,8 +266,9 @@ void EntryPage::setDestination(const Destination &destination)
     m_fieldBox->clear();
     updateFieldBox();
     m_labelBox->clear();
-    updateLabelBox({});
+    updateLabelBox(canFilterByLabel() ? m_form->usedLabels() : QStringList());
     m_actions.updateForTracker(m_tracker);
+    m_settingButtons->setTracker(m_tracker);
     m_form->setVisible(m_tracker.has_value());
     m_periodSelector->setHidden(isSyncPage());
     m_browser->resetSearch();
@@ -290,6 +292,7 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, trackers);
     m_actions.updateForTracker(m_tracker);
+    m_settingButtons->setTracker(m_tracker);
     applyCalendar();
     updateFieldBox();
     if (preferredLength() != m_periodSelector->preferredLength()) // For example, after setting a budget.
@@ -348,6 +351,12 @@ QStringList EntryPage::usedLabels() const
     return labels;
 }
 
+bool EntryPage::canFilterByLabel() const
+{
+    return m_tracker &&
+           TrackerView(*m_tracker, m_fieldBox->currentData().toString()).kind != TrackerKind::Meter;
+}
+
 std::optional<QString> EntryPage::labelFilter() const
 {
     return m_labelBox->currentIndex() > 0 ? std::optional(m_labelBox->currentText()) : std::nullopt;
@@ -404,7 +413,9 @@ bool EntryPage::finishAdding(const RecordId &id)
 
 void EntryPage::focusFirstInput()
 {
-    if (m_tracker)
+    if (m_tracker && isRecordedByOneKey(*m_tracker))
+        m_title->setFocus();
+    else if (m_tracker)
         m_form->setFocus(Qt::ShortcutFocusReason);
     else
         m_browser->focusList();
@@ -532,9 +543,7 @@ void EntryPage::applyPeriod()
                          .from = period().range.from,
                          .to = period().range.to,
                          .label = labelFilter()});
-    const bool canFilterByLabel =
-        m_tracker && TrackerView(*m_tracker, m_fieldBox->currentData().toString()).kind != TrackerKind::Meter;
-    m_browser->table().setLabelsClickable(canFilterByLabel && !labelFilter());
+    m_browser->table().setLabelsClickable(canFilterByLabel() && !labelFilter());
     m_allLabelsButton->setVisible(labelFilter().has_value());
     for (QAction *action : {m_actions.previousPeriod, m_actions.nextPeriod, m_actions.today})
         action->setEnabled(period().range.isBounded());
@@ -559,11 +568,11 @@ void EntryPage::updateHeader()
     if (m_tracker)
         titleWidth += 2 * m_moreButton->sizeHint().width();
     const int spareWidth = width() - titleWidth - m_periodSelector->sizeHint().width();
-    m_filters->setHidden(m_fieldBox->isHidden() && m_labelBox->isHidden());
+    m_filters->setHidden(m_settingButtons->isHidden() && m_fieldBox->isHidden() && m_labelBox->isHidden());
     const int filtersWidth = m_filters->isHidden() ? 0 : m_filters->sizeHint().width();
-    const bool isWide = spareWidth >= filtersWidth + buttonsWidth;
     auto *column = static_cast<QVBoxLayout *>(layout());
     const bool filtersFit = spareWidth >= filtersWidth + minFreeWidth;
+    const bool isWide = spareWidth >= (filtersFit ? filtersWidth : 0) + buttonsWidth;
     const bool areFiltersInHeader = m_header->indexOf(m_filters) >= 0;
     if (filtersFit && !areFiltersInHeader) {
         column->removeWidget(m_filters);

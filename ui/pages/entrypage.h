@@ -20,6 +20,7 @@ class EntryBrowser;
 class EntryForm;
 class FigureTiles;
 class OmissionNotice;
+class SettingButtons;
 class SetupPanel;
 class TrackerChart;
 class TrackerNotice;
@@ -45,7 +46,7 @@ public:
     /// Clears the form, and shows the row of the entry \p id that the form has saved.
     /// \returns false if the search hides the entry.
     bool finishAdding(const RecordId &id);
-    /// Focuses the form, or the table if the page has no form.
+    /// Focuses the form, or the table if the page has no form. Focuses the title if isRecordedByOneKey().
     void focusFirstInput();
     void focusSearch();
 
@@ -94,6 +95,7 @@ private:
     std::optional<Record> unsyncedTrackerRecord() const;
     void updateFieldBox();
     void updateLabelBox(const QStringList &labels);
+    bool canFilterByLabel() const;
     void setLabelFilter(const std::optional<QString> &label);
     void applyCalendar();
     void applyPeriod();
@@ -115,7 +117,8 @@ private:
     QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
     QComboBox *m_labelBox; ///< filters the whole page
     QPushButton *m_allLabelsButton;
-    QWidget *m_filters; ///< holds both boxes, in the header or in a row of its own
+    SettingButtons *m_settingButtons;
+    QWidget *m_filters; ///< holds these buttons and both boxes, in the header or in a row of its own
     TrackerNotice *m_notice;
     OmissionNotice *m_omissionNotice;
     DueItemList *m_dueItems;

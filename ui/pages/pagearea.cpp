@@ -11,7 +11,9 @@
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
 #include "ui/today/todaypage.h"
+#include "ui/today/trackercard.h"
 #include "ui/today/welcomepage.h"
+#include "ui/widgets/steadyarea.h"
 
 #include <QAction>
 #include <QApplication>
@@ -41,6 +43,7 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
       m_actions(actions),
       m_sidebar(new Sidebar(clock, state)),
       m_drawer(new SidebarDrawer(m_sidebar, this)),
+      m_steadyArea(new SteadyArea),
       m_stack(new QStackedWidget),
       m_entryPage(new EntryPage(clock, state, actions))
 {
@@ -49,7 +52,10 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     m_entryPage->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // It adapts to any width.
     m_stack->addWidget(createScrollArea(m_entryPage));
     m_entryPage->setBackgroundRole(QPalette::Base);
-    auto *column = new QVBoxLayout(this);
+    auto *frame = new QVBoxLayout(this);
+    frame->setContentsMargins(0, 0, 0, 0);
+    frame->addWidget(m_steadyArea);
+    auto *column = new QVBoxLayout(m_steadyArea);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(banners);
@@ -68,8 +74,15 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     for (size_t page = 0; page < actions.pages.size(); ++page)
         connect(actions.pages[page], &QAction::triggered, this,
                 [this, page] { activatePage({static_cast<Destination::Page>(page)}); });
-    connect(actions.newEntry, &QAction::triggered, this,
-            [this] { activatePage(currentTrackerId() ? m_destination : Destination()); });
+    connect(actions.newEntry, &QAction::triggered, this, [this] {
+        if (const auto id = currentTrackerId())
+            return startEntry(*id);
+        activatePage({});
+        if (m_todayPage)
+            m_todayPage->focusFirstSafeCard();
+    });
+    connect(qApp, &QApplication::focusChanged, m_stack,
+            [this](const QWidget *previous, const QWidget *focused) { guardFocus(previous, focused); });
     connect(actions.find, &QAction::triggered, this, [this] {
         if (m_destination.page == Destination::Page::Today)
             showPage({Destination::Page::AllEntries});
@@ -93,6 +106,8 @@ void PageArea::showPage(const Destination &destination)
 {
     if (destination != m_destination)
         openPage(destination);
+    else
+        m_steadyArea->release();
     if (m_lastPageKey.isEmpty())
         return;
     if (const auto id = currentTrackerId())
@@ -106,6 +121,12 @@ void PageArea::activatePage(const Destination &destination)
 {
     showPage(destination);
     focusFirstInput();
+}
+
+void PageArea::startEntry(const RecordId &trackerId)
+{
+    activatePage(Destination::forTracker(trackerId));
+    m_entryPage->form().setFocus(Qt::ShortcutFocusReason);
 }
 
 void PageArea::reset()
@@ -205,7 +226,12 @@ void PageArea::openPage(const Destination &destination)
     m_actions.syncDetails->setEnabled(destination.page != Destination::Page::Today);
     m_entryPage->setDestination(destination);
     updateStack();
+    // The focused input must not pass to another tracker.
+    if (m_stack->isAncestorOf(window()->focusWidget()) &&
+        (destination.page == Destination::Page::Today || currentTrackerId()))
+        focusFirstInput();
     Q_EMIT currentPageChanged(m_destination);
+    m_steadyArea->release();
 }
 
 void PageArea::restoreLastPage()
@@ -253,7 +279,7 @@ void PageArea::createTodayPage()
             [this](const RecordId &id) { activatePage(Destination::forTracker(id)); });
     connect(m_todayPage, &TodayPage::entryFormRequested, this,
             [this](const RecordId &id, const QString &values, const QString &label) {
-                activatePage(Destination::forTracker(id));
+                startEntry(id);
                 m_entryPage->form().submit(values, label);
             });
 }
@@ -285,7 +311,7 @@ void PageArea::finishReminder(const DueReminder &reminder)
         Q_EMIT doseCommandChosen(
             {DoseCommand::Take, tracker.id, DoseTime{reminder.time.day, reminder.time.time}});
     else if (m_destination.page != Destination::Page::Today || !m_todayPage->focusCard(tracker.id))
-        activatePage(Destination::forTracker(tracker.id));
+        startEntry(tracker.id);
 }
 
 void PageArea::focusFirstInput()
@@ -295,6 +321,21 @@ void PageArea::focusFirstInput()
         m_entryPage->focusFirstInput();
     else if (m_todayPage)
         m_todayPage->focusFirstInput();
+}
+
+/// When the focused widget disappears, Qt focuses the next one. Corrects this if Enter could then record an
+/// entry. A move within a form or a card is not corrected, because the user has chosen that input.
+void PageArea::guardFocus(const QWidget *previous, const QWidget *focused)
+{
+    if (!focused || !previous || previous->isVisible() || previous->window() != window())
+        return;
+    for (const QWidget *part = focused; m_stack->isAncestorOf(part) && !part->isAncestorOf(previous);
+         part = part->parentWidget()) {
+        const auto *card = qobject_cast<const TrackerCard *>(part);
+        if ((card && !card->isSafeToFocus()) || qobject_cast<const DueItemList *>(part) ||
+            (part == &m_entryPage->form() && isRecordedByOneKey(currentTracker())))
+            return focusFirstInput();
+    }
 }
 
 } // namespace daybook

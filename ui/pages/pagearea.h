@@ -16,6 +16,7 @@ class EntryPage;
 class TodayPage;
 class Sidebar;
 class SidebarDrawer;
+class SteadyArea;
 struct MainWindowActions;
 
 /// Shows the sidebar and the current page, and remembers the last page of each account.
@@ -37,8 +38,10 @@ public:
         return m_state.trackers().forId(currentTrackerId().value_or(RecordId()));
     }
     void showPage(const Destination &destination);
-    /// Opens \p destination and focuses its first input.
+    /// Opens \p destination and focuses its first input, unless a stray key could record an entry there.
     void activatePage(const Destination &destination);
+    /// Opens the page of \p trackerId and focuses its form.
+    void startEntry(const RecordId &trackerId);
 
     /// Leaves the pages of the previous account. Call this after AccountState::reset(). The next status opens
     /// the last page of its account.
@@ -51,6 +54,7 @@ public:
     int unsavedInputCount() const;
 
     Sidebar &sidebar() { return *m_sidebar; }
+    SteadyArea &steadyArea() { return *m_steadyArea; } ///< contains the banners and the pages
     EntryPage &entryPage() { return *m_entryPage; }
     TodayPage *todayPage() { return m_todayPage; } ///< Null until the page is first shown.
 
@@ -89,12 +93,14 @@ private:
     void connectDueItems(const DueItemList &list);
     void finishReminder(const DueReminder &reminder);
     void focusFirstInput();
+    void guardFocus(const QWidget *previous, const QWidget *focused);
 
     const Clock &m_clock;
     const AccountState &m_state;
     const MainWindowActions &m_actions;
     Sidebar *m_sidebar;
     SidebarDrawer *m_drawer;
+    SteadyArea *m_steadyArea;
     QStackedWidget *m_stack;
     EntryPage *m_entryPage;
     TodayPage *m_todayPage = nullptr;

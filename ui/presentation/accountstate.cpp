@@ -46,6 +46,18 @@ void AccountState::setDueReminders(const QList<DueReminder> &reminders)
     Q_EMIT dueRemindersChanged();
 }
 
+void AccountState::setStarting(bool isStarting)
+{
+    if (std::exchange(m_isStarting, isStarting) != isStarting)
+        Q_EMIT dueRemindersChanged();
+}
+
+bool AccountState::awaitsFirstSync() const
+{
+    return m_isStarting && !m_status.account.isLocalOnly() &&
+           m_status.service.connection != ServiceStatus::Connection::WorkingOffline;
+}
+
 void AccountState::reset()
 {
     Q_EMIT aboutToReset();

@@ -38,6 +38,11 @@ public:
 
     const QList<DueReminder> &dueReminders() const { return m_dueReminders; } ///< oldest first
     void setDueReminders(const QList<DueReminder> &reminders);
+    /// Returns true in the first seconds after an account is opened, in which no notification is shown.
+    bool isStarting() const { return m_isStarting; }
+    void setStarting(bool isStarting); ///< emits dueRemindersChanged()
+    /// Returns true while the first sync may still download an entry that settles one of dueReminders().
+    bool awaitsFirstSync() const;
 
     /// Removes the data of the previous account. The status stays until the next account replaces it.
     void reset();
@@ -60,6 +65,7 @@ private:
     QList<Record> m_unsyncedRecords;
     QList<DueItem> m_dueItems;
     QList<DueReminder> m_dueReminders;
+    bool m_isStarting = false;
 };
 
 } // namespace daybook

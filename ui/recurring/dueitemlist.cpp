@@ -9,8 +9,8 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
+#include "ui/widgets/steadyarea.h"
 
-#include <QApplication>
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPainter>
@@ -27,6 +27,7 @@ DueItemList::DueItemList(const Clock &clock, const AccountState &state, QWidget 
       m_tabAnchor(new QWidget(this))
 {
     setObjectName(u"dueItemList"_s);
+    setAccessibleName(tr("Due"));
     m_tabAnchor->setFocusPolicy(Qt::TabFocus);
     m_tabAnchor->hide();
     auto *column = new QVBoxLayout(this);
@@ -62,13 +63,24 @@ QString DueItemList::reminderText(const DueReminder &reminder, const Tracker &tr
     return entryStyleOf(tracker).lastEntryText.arg(due, entryAgeText(*reminder.lastEntry, today, locale));
 }
 
+QString DueItemList::noticeText(QStringList titles)
+{
+    titles.removeDuplicates();
+    //: %1 is a list of trackers.
+    return titles.isEmpty() ? QString() : tr("Due: %1").arg(titles.join(u", "_s));
+}
+
+QString DueItemList::Row::key() const
+{
+    return (tracker ? tracker->id.toString() : QString()) + QLatin1StringView(buttons.value(0).name) + id;
+}
+
 bool DueItemList::shows(const RecordId &trackerId) const
 {
     return m_destination.page == Destination::Page::Today ||
            m_destination == Destination::forTracker(trackerId);
 }
 
-/// If the focused row is gone, focuses the row that has taken its place.
 void DueItemList::updateRows()
 {
     constexpr qsizetype maxItemRows = 4;
@@ -79,8 +91,11 @@ void DueItemList::updateRows()
 
     const QDate today = m_state.calendar().dayAt(m_clock.now());
     QList<Row> rows;
-    for (const DueReminder &reminder : std::as_const(reminders))
+    for (const DueReminder &reminder : std::as_const(reminders)) {
         rows += reminderRow(reminder, today);
+        rows.last().id = QString::number(toEpochMilliseconds(reminder.time.at));
+        rows.last().isEnabled = !m_state.awaitsFirstSync();
+    }
     for (const Tracker &tracker : m_state.trackers().listed()) {
         if (shows(tracker.id))
             rows += doseRows(tracker);
@@ -91,35 +106,79 @@ void DueItemList::updateRows()
         rows += allItemsRow(items);
     QStringList texts;
     for (const Row &row : std::as_const(rows))
-        texts << row.tracker.value_or(Tracker()).title() << row.text;
+        texts << row.tracker.value_or(Tracker()).title() << row.text << QString::number(int{row.isEnabled});
     if (reminders == m_reminders && items == m_items && texts == m_texts)
         return;
     m_reminders = reminders;
     m_items = items;
     m_texts = texts;
+    m_dueRows = rows;
+    showRows();
+}
+
+void DueItemList::showRows()
+{
+    QStringList dueKeys;
+    QStringList newTitles;
+    for (const Row &row : std::as_const(m_dueRows)) {
+        dueKeys += row.key();
+        if (row.tracker && !m_shownKeys.contains(dueKeys.last()))
+            newTitles += row.tracker->title();
+    }
+    const QStringList previousKeys = m_shownKeys;
+    const bool isHeld = SteadyArea::postpone(*this, noticeText(newTitles), [this] { showRows(); });
+    if (isHeld) {
+        for (qsizetype index = 0; Row & row : m_shownRows) {
+            const Row completed{.tracker = row.tracker,
+                                .text = tr("Nothing to do for now"),
+                                .buttons = {},
+                                .isEnabled = false};
+            row = m_dueRows.value(dueKeys.indexOf(m_shownKeys.at(index++)), completed);
+        }
+    } else {
+        m_shownRows = m_dueRows;
+        m_shownKeys = dueKeys;
+    }
 
     const QList<QWidget *> previousRows = std::exchange(m_rows, {});
     layout()->setEnabled(false); // Otherwise showing a row measures all earlier rows again.
     QWidget *previous = m_tabAnchor;
-    for (const Row &row : std::as_const(rows)) {
+    for (const Row &row : std::as_const(m_shownRows)) {
         m_rows += createRow(row);
         for (const auto buttons = m_rows.last()->findChildren<QPushButton *>();
              QPushButton * button : buttons)
             setTabOrder(std::exchange(previous, button), button);
     }
     for (qsizetype index = 0; QWidget * row : previousRows) {
-        const bool hasFocus = row->isAncestorOf(QApplication::focusWidget());
-        if (hasFocus && m_rows.isEmpty())
-            Q_EMIT emptied();
-        else if (hasFocus)
-            m_rows.value(index, m_rows.last())->findChild<QPushButton *>()->setFocus();
+        if (isHeld) {
+            m_rows.at(index)->setMinimumHeight(row->height());
+            m_rows.at(index)->setGeometry(row->geometry()); // The next update may precede the layout.
+        }
+        if (const QWidget *focused = window()->focusWidget(); row->isAncestorOf(focused))
+            passFocus(*focused, previousKeys.at(index), index);
         ++index;
         row->hide();
         row->deleteLater(); // One of its buttons may have caused this update.
     }
+    if (m_rows.isEmpty() && window()->focusWidget() == this)
+        Q_EMIT emptied();
     layout()->setEnabled(true);
     layout()->invalidate();
     setHidden(m_rows.isEmpty());
+    Q_EMIT rowsChanged();
+}
+
+/// Focuses the successor of \p button, which was in the row \p key at \p index. If there is none, focuses the
+/// list itself, so that the next key press records no other tracker's entry.
+void DueItemList::passFocus(const QWidget &button, const QString &key, qsizetype index)
+{
+    const qsizetype replacing = std::min(index, m_rows.size() - 1);
+    QWidget *successor = nullptr;
+    if (const QWidget *same = m_rows.value(m_shownKeys.indexOf(key)))
+        successor = same->findChild<QPushButton *>(button.objectName());
+    else if (replacing >= 0 && m_shownRows.at(replacing).inheritsFocus)
+        successor = m_rows.at(replacing)->findChild<QPushButton *>();
+    (successor && successor->isEnabled() ? successor : this)->setFocus();
 }
 
 DueItemList::Row DueItemList::reminderRow(const DueReminder &reminder, QDate today)
@@ -160,7 +219,7 @@ QList<DueItemList::Row> DueItemList::doseRows(const Tracker &tracker)
                         doseHandler({DoseCommand::Remove, tracker.id, {}, duplicate->at})},
                        {"twoDosesButton", tr("Two Doses"),
                         doseHandler({DoseCommand::Confirm, tracker.id, {}, duplicate->at})}};
-        rows.append({tracker, text, buttons});
+        rows.append({tracker, text, buttons, duplicate ? duplicate->id.toString() : u"stock"_s});
     }
     return rows;
 }
@@ -187,7 +246,11 @@ DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)
         buttons.prepend({"useSimilarButton", tr("Use Existing"), run(Command::UseSimilar)});
     }
     parts.removeAll(QString());
-    return {tracker, parts.join(u" · "_s), buttons};
+    return {.tracker = tracker,
+            .text = parts.join(u" · "_s),
+            .buttons = buttons,
+            .id = item.occurrence().entryId().toString(),
+            .inheritsFocus = !traitsOf(tracker).hasPortions};
 }
 
 DueItemList::Row DueItemList::allItemsRow(const QList<DueItem> &items)
@@ -207,6 +270,7 @@ DueItemList::Row DueItemList::allItemsRow(const QList<DueItem> &items)
 QWidget *DueItemList::createRow(const Row &row)
 {
     auto *widget = new QWidget;
+    widget->setEnabled(row.isEnabled);
     auto *line = new QHBoxLayout(widget);
     line->setContentsMargins({});
     auto *texts = new QVBoxLayout;

@@ -109,14 +109,14 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
     m_notifications->setObjectName(u"notificationsCheckBox"_s);
     m_notifications->setChecked(m_device.showsNotifications);
     form.addRow(QString(), m_notifications);
-    m_keepRunning = new QCheckBox(tr("&Keep running in the system tray"));
+    m_keepRunning = new QCheckBox(tr("&Keep running after the window is closed"));
     m_keepRunning->setObjectName(u"keepRunningCheckBox"_s);
     m_keepRunning->setChecked(m_device.keepsRunning);
     form.addRow(QString(), m_keepRunning);
     if (QSystemTrayIcon::isSystemTrayAvailable())
         addSettingsNote(form, tr("Syncing and reminders need the running app."));
     else
-        addSettingsNote(form, tr("Reminders need the running app. There is no tray now."));
+        addSettingsNote(form, tr("There is no tray now, so closing minimizes the window."));
 
     m_startAtLogin = new QCheckBox(tr("&Start at login, for reminders"));
     m_startAtLogin->setObjectName(u"startAtLoginCheckBox"_s);

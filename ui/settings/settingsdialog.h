@@ -20,7 +20,7 @@ struct DeviceSettings
     Theme theme = Theme::System;
     QString language = {}; ///< empty for the system language
     bool showsNotifications = true;
-    bool keepsRunning = false; ///< closing the window hides it in the system tray
+    bool keepsRunning = false; ///< closing the window hides or minimizes it
     bool startsAtLogin = false;
 
     bool operator==(const DeviceSettings &) const = default;

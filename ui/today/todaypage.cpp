@@ -53,6 +53,7 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
       m_cardPage(new QWidget),
       m_cardLayout(new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 22)),
       m_tabAnchor(new QWidget(m_cardPage)),
+      m_title(new QLabel(tr("Today"))),
       m_dateLabel(new QLabel),
       m_moreLabel(createHintLabel())
 {
@@ -64,14 +65,13 @@ TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *par
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
-    auto *title = new QLabel(tr("Today"));
-    title->setFont(scaledFont(font(), 1.6, QFont::Bold));
+    m_title->setFont(scaledFont(font(), 1.6, QFont::Bold));
     auto *cardColumn = new QVBoxLayout(m_cardPage);
     cardColumn->setContentsMargins(0, 0, 0, 0);
     cardColumn->setSpacing(14);
     m_dateLabel->setForegroundRole(QPalette::PlaceholderText);
     auto *titleRow = new QHBoxLayout;
-    titleRow->addWidget(title);
+    titleRow->addWidget(m_title);
     titleRow->addStretch();
     titleRow->addWidget(m_dateLabel);
     cardColumn->addLayout(titleRow);
@@ -109,7 +109,21 @@ void TodayPage::updateVisibleCards()
 
 void TodayPage::setCoveredHeight(int height)
 {
-    widget()->layout()->setContentsMargins(todayPageMargins + QMargins(0, 0, 0, height));
+    m_coveredHeight = height;
+    updateMargins();
+}
+
+/// Takes the width of the scroll bar from the margin, so that the cards stay in place when it appears.
+void TodayPage::updateMargins()
+{
+    const int barWidth = std::clamp(width() - viewport()->width(), 0, todayPageMargins.right());
+    widget()->layout()->setContentsMargins(todayPageMargins + QMargins(0, 0, -barWidth, m_coveredHeight));
+}
+
+void TodayPage::resizeEvent(QResizeEvent *event)
+{
+    updateMargins();
+    QScrollArea::resizeEvent(event);
 }
 
 void TodayPage::addTopWidget(QWidget *widget)
@@ -146,10 +160,19 @@ bool TodayPage::hasUnsavedChanges() const
 void TodayPage::focusFirstInput()
 {
     ensureVisible(0, 0);
-    if (!m_cards.isEmpty())
+    if (!m_cards.isEmpty() && m_cards.first()->isSafeToFocus())
         m_cards.first()->focusInput();
+    else if (!m_cardPage->isHidden())
+        m_title->setFocus();
     else if (m_welcomePage->focusProxy()->isVisibleTo(this))
         m_welcomePage->setFocus();
+}
+
+void TodayPage::focusFirstSafeCard()
+{
+    if (const auto card = std::ranges::find_if(std::as_const(m_cards), &TrackerCard::isSafeToFocus);
+        card != m_cards.cend())
+        focusCard((*card)->tracker().id);
 }
 
 bool TodayPage::focusCard(const RecordId &trackerId)
@@ -210,6 +233,13 @@ void TodayPage::updateCards(CardPositions positions)
     }
     if (!keepsPositions)
         placeExistingCards();
+    const bool isEmpty = listed.isEmpty() && cards.isEmpty();
+    m_cardPage->setVisible(!isEmpty);
+    const auto holdsFocus = [this](const QWidget *part) {
+        return part->isAncestorOf(window()->focusWidget());
+    };
+    if (!isEmpty && (holdsFocus(m_welcomePage) || std::ranges::any_of(unused, holdsFocus)))
+        m_title->setFocus(); // Qt would choose the next input.
     qDeleteAll(unused);
     if (newCount > maxNewCardsPerUpdate && isVisible())
         QTimer::singleShot(1, this, [this, positions] { updateCards(positions); });
@@ -223,9 +253,7 @@ void TodayPage::updateCards(CardPositions positions)
         updateTabOrder();
     }
 
-    const bool isEmpty = listed.isEmpty() && cards.isEmpty();
     m_welcomePage->setVisible(isEmpty);
-    m_cardPage->setVisible(!isEmpty);
     const auto otherCount = static_cast<int>(listed.size() - cards.size());
     m_moreLabel->setText(tr("The sidebar lists %Ln more tracker(s).", nullptr, otherCount));
     m_moreLabel->setVisible(otherCount > 0 && (cards.isEmpty() || cards.size() >= maxCards));

@@ -40,8 +40,11 @@ public:
     void showError(const QString &text);
     /// Returns true if the user has typed text into a card.
     bool hasUnsavedChanges() const;
-    /// Focuses the input of the first card, or the first template.
+    /// Focuses the input of the first card, or the first template. Focuses the title instead of a card that
+    /// is not TrackerCard::isSafeToFocus().
     void focusFirstInput();
+    /// Focuses the first card that is TrackerCard::isSafeToFocus(), if there is one.
+    void focusFirstSafeCard();
 
     /// Focuses the input of the card of \p trackerId. Returns false if the tracker has no card.
     bool focusCard(const RecordId &trackerId);
@@ -63,12 +66,14 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     enum class CardPositions { Reset, Keep };
 
     void updateVisibleCards();
     void updateCards(CardPositions positions);
+    void updateMargins();
     void updateTabOrder();
     TrackerCard *createCard();
     void addEntry(TrackerCard *card, EntryFields fields);
@@ -80,8 +85,10 @@ private:
     QWidget *m_cardPage;
     TileLayout *m_cardLayout;
     QWidget *m_tabAnchor; ///< precedes the cards in the tab order, and never has the focus
+    QLabel *m_title;
     QLabel *m_dateLabel;
     QLabel *m_moreLabel;
+    int m_coveredHeight = 0;
     QList<TrackerCard *> m_cards;        ///< in display order
     QPointer<TrackerCard> m_pendingCard; ///< the source of the last addEntryRequested()
 };

@@ -42,6 +42,9 @@ public:
     /// Puts the controls of this card after \p previous in the tab order, and returns the last of them.
     QWidget *appendToTabOrder(QWidget *previous);
     void focusInput(); ///< Focuses the input for the values.
+    /// Returns true if the input may get the focus without a user action, because no single key records an
+    /// entry.
+    bool isSafeToFocus() const { return !isRating() && !isRecordedByOneKey(m_tracker); }
 
 Q_SIGNALS:
     /// Emitted for valid input. The time of \p fields is not set.

@@ -2,6 +2,7 @@
 
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
+#include "ui/widgets/steadyarea.h"
 
 #include <QHBoxLayout>
 #include <QPainter>
@@ -13,6 +14,7 @@ Banner::Banner(QWidget *parent) : QWidget(parent) { hide(); }
 
 void Banner::setContents(QLatin1StringView icon, QWidget *label, QWidget *button)
 {
+    m_label = label;
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(10, 3, 3, 3);
     row->addWidget(new IconLabel(themedIcon(icon, Severity::Warning)));
@@ -20,16 +22,29 @@ void Banner::setContents(QLatin1StringView icon, QWidget *label, QWidget *button
     row->addWidget(button);
 }
 
-void Banner::paintEvent(QPaintEvent *)
+void Banner::setVisible(bool visible)
 {
-    QPainter painter(this);
+    QSizePolicy policy = sizePolicy();
+    const bool hasSpace = !isHidden() || policy.retainSizeWhenHidden();
+    const QString notice = visible && !hasSpace && m_label ? m_label->property("text").toString() : QString();
+    const bool isHeld = SteadyArea::postpone(*this, notice, [this, visible] { setVisible(visible); });
+    policy.setRetainSizeWhenHidden(isHeld && hasSpace);
+    setSizePolicy(policy);
+    QWidget::setVisible(visible && (hasSpace || !isHeld));
+}
+
+void Banner::paintEvent(QPaintEvent *) { paintBannerBackground(*this); }
+
+void paintBannerBackground(QWidget &widget)
+{
+    QPainter painter(&widget);
     painter.setRenderHint(QPainter::Antialiasing);
-    QColor tint = severityColor(Severity::Warning, palette());
+    QColor tint = severityColor(Severity::Warning, widget.palette());
     tint.setAlphaF(0.45F);
     painter.setPen(tint);
     tint.setAlphaF(0.1F);
     painter.setBrush(tint);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    painter.drawRoundedRect(QRectF(widget.rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
 }
 
 QWidget *createButtonRow(const QList<BannerButton> &definitions)

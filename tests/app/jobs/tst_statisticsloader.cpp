@@ -38,6 +38,15 @@ private Q_SLOTS:
         QCOMPARE(m_counts, QList<qint64>{0});
     }
 
+    void finishesAfterAllResults()
+    {
+        QList<qsizetype> resultCounts;
+        const QObject context;
+        connect(m_loader.get(), &StatisticsLoader::finished, &context,
+                [&] { resultCounts += m_counts.size() + m_summaryCounts.size(); });
+        WAIT_COMPARE(resultCounts, QList<qsizetype>{2});
+    }
+
     void reloadShowsNewEntry()
     {
         WAIT_COMPARE(m_counts.size(), 1);

@@ -187,11 +187,16 @@ private Q_SLOTS:
     }
 
     /// The test platform has no tray, so a hidden window could not be reopened.
-    void closeQuitsWithoutTray()
+    void closeMinimizesWithoutTray()
     {
         QSignalSpy closedSpy(&window(), &MainWindow::closed);
         QSignalSpy uiStateSpy(&window(), &MainWindow::uiStateChanged);
         window().restoreUiState({{QStringLiteral("keeps-running"), true}});
+        window().close();
+        QVERIFY(closedSpy.isEmpty() && window().isVisible() && window().isMinimized());
+
+        uiStateSpy.clear();
+        window().restoreUiState({{QStringLiteral("keeps-running"), false}});
         window().close();
         QVERIFY(closedSpy.size() == 1 && uiStateSpy.size() == 1 && !window().isVisible());
     }
