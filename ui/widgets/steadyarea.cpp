@@ -72,8 +72,14 @@ bool SteadyArea::event(QEvent *event)
     if (event->type() == QEvent::Resize)
         m_cover->setGeometry(rect());
     // A popup, such as the list of a combo box, takes the pointer only for a moment.
-    if (event->type() == QEvent::Leave && !QApplication::activePopupWidget())
-        release();
+    if (event->type() == QEvent::Leave && !QApplication::activePopupWidget()) {
+        // Hiding a widget can send this event in the middle of an update.
+        const auto releaseIfOutside = [this] {
+            if (!underMouse())
+                release();
+        };
+        QMetaObject::invokeMethod(this, releaseIfOutside, Qt::QueuedConnection);
+    }
     return QWidget::event(event);
 }
 

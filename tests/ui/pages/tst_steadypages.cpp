@@ -88,6 +88,15 @@ private Q_SLOTS:
         QCOMPARE(card().width(), width);
     }
 
+    void pointerCanLeaveDuringUpdate()
+    {
+        setDue({"A", "B"});
+        pointAt(*doneButtons().first());
+        QCursor::setPos(window().mapToGlobal(QPoint(5, 5))); // Its events have not arrived yet.
+        setDue({"B"});
+        WAIT_COMPARE(visibleChildren<QLabel>(window(), "dueTitle").size(), 1);
+    }
+
     void accountChangeRemovesRowsUnderPointer()
     {
         setDue({"A"});
@@ -115,10 +124,7 @@ private Q_SLOTS:
                                  &NotificationPolicy::notificationChanged);
         setDue({"A", "B"});
         QCOMPARE(changes.size(), 1);
-        window().show();
-        m_fixture->activate();
-        window().hide();
-        WAIT_VERIFY(!QApplication::activeWindow());
+        Q_EMIT qGuiApp->focusWindowChanged(window().windowHandle()); // The user has looked at the window.
         setDue({"B"});
         QCOMPARE(changes.last().last().toString(), QString());
     }
@@ -277,7 +283,10 @@ private:
 
     void pointAt(const QWidget &widget) const
     {
-        QTest::mouseMove(window().windowHandle(), placeOf(widget) + QPoint(5, 5));
+        const QPoint position = placeOf(widget) + QPoint(5, 5);
+        QCursor::setPos(window().mapToGlobal(position)); // Qt reads it when a widget appears or disappears.
+        QTest::mouseMove(window().windowHandle(), position);
+        QCoreApplication::processEvents();
     }
 
     /// Types Enter, a number and Enter, and returns the number of requests to record something.
