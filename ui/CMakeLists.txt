@@ -117,7 +117,9 @@ add_library(daybook_ui STATIC ${subject_sources}
   recurring/dueitemlist.cpp recurring/dueitemlist.h
   recurring/recurrenceeditdialog.cpp recurring/recurrenceeditdialog.h
   recurring/recurrencelistdialog.cpp recurring/recurrencelistdialog.h
+  report/appointmentpages.cpp report/appointmentpages.h
   report/report.h
+  report/reportblocks.cpp report/reportblocks.h
   report/reportdialog.cpp report/reportdialog.h
   report/reportdocument.cpp report/reportdocument.h
   report/reportpreview.cpp report/reportpreview.h

@@ -4,6 +4,7 @@
 #include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/subject.h"
 #include "models/tracker/trackerview.h"
 
 #include <DaybookSync/RecordReader>
@@ -69,13 +70,14 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     QList<StatisticsRequest> parts;
     for (const RecordId &id : request.trackerIds) {
         const Tracker tracker = trackers.forId(id);
+        // The doses without the label would count as not recorded.
+        const auto label = traitsOf(tracker).hasPortions ? std::nullopt : request.label;
         for (const QString &fieldKey : TrackerView::keysOf(tracker))
             parts.append({id,
                           reportPeriodOf(request.range, calendar.withMonthStart(tracker.monthStartDay)),
                           {},
                           fieldKey,
-
-                          request.label});
+                          label});
     }
     for (const StatisticsRequest &part : std::as_const(parts)) {
         TRY_ASSIGN(const auto statistics, query.statistics(part, now));

@@ -1,5 +1,6 @@
 #include "models/figures/figurebuilder.h"
 
+#include "models/calendar/datetimeformat.h"
 #include "models/figures/figuretext.h"
 #include "models/figures/numbertext.h"
 #include "models/figures/periodtext.h"
@@ -80,11 +81,12 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
     return headlineFields(tracker).size() > 1 || (rarer >= minReadings && isAtLeastAFifth);
 }
 
-FigureBuilder::FigureBuilder(const TrackerStatistics &statistics, const QLocale &locale)
+FigureBuilder::FigureBuilder(const TrackerStatistics &statistics, const QLocale &locale, FigureMedium medium)
     : m_statistics(statistics),
       m_tracker(statistics.tracker),
       m_fields(m_tracker.visibleFields()),
-      m_locale(locale)
+      m_locale(locale),
+      m_medium(medium)
 {
 }
 
@@ -137,7 +139,7 @@ const Reading *FigureBuilder::latestReading() const
 bool FigureBuilder::hasReadingToday() const
 {
     const Reading *reading = latestReading();
-    return reading && m_statistics.calendar.dayOf(reading->recordedAt) == m_statistics.today;
+    return reading && !isForPaper() && m_statistics.calendar.dayOf(reading->recordedAt) == m_statistics.today;
 }
 
 Figure FigureBuilder::latest() const
@@ -146,7 +148,8 @@ Figure FigureBuilder::latest() const
     if (!reading)
         return {u"latest"_s, {}, unknownFigure()};
     return {u"latest"_s, FigureText::tr("Latest"), readingText(m_tracker, *reading, m_locale),
-            entryAgeText(reading->recordedAt, m_statistics.today, m_locale)};
+            isForPaper() ? dateTimeText(reading->recordedAt, m_locale)
+                         : entryAgeText(reading->recordedAt, m_statistics.today, m_locale)};
 }
 
 /// Formats the headline fields. Two values, such as `124/79`, omit the unit so that they fit into a tile.

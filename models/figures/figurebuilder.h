@@ -16,6 +16,9 @@ struct Figure
     bool operator==(const Figure &) const = default;
 };
 
+/// Paper is read on a later day, so it has dates instead of words such as "today".
+enum class FigureMedium { Screen, Paper };
+
 /// The most figures that a page or a report shows.
 constexpr qsizetype maxShownFigures = 6;
 
@@ -32,16 +35,19 @@ class FigureBuilder
 {
 public:
     /// \p statistics must have fields, and must outlive the builder.
-    FigureBuilder(const TrackerStatistics &statistics, const QLocale &locale);
+    FigureBuilder(const TrackerStatistics &statistics, const QLocale &locale,
+                  FigureMedium medium = FigureMedium::Screen);
 
     const TrackerStatistics &statistics() const { return m_statistics; }
     const QLocale &locale() const { return m_locale; }
+    bool isForPaper() const { return m_medium == FigureMedium::Paper; }
 
     /// Returns all figures for the kind of the tracker, the most important first.
     QList<Figure> figuresOfKind() const;
 
     /// Returns the last reading of the period that is not in the future, or null.
     const Reading *latestReading() const;
+    /// Returns true if the latestReading() can be titled as the one of today, which it cannot on paper.
     bool hasReadingToday() const;
     /// Returns the 7-day average of the field with the index \p field on \p day.
     std::optional<Rational> averageOn(qsizetype field, QDate day) const;
@@ -83,6 +89,7 @@ private:
     const Tracker &m_tracker;
     QList<TrackerField> m_fields;
     QLocale m_locale;
+    FigureMedium m_medium;
 };
 
 } // namespace daybook

@@ -8,16 +8,6 @@ namespace daybook {
 
 namespace {
 
-DayPart dayPartOf(const OffsetDateTime &recordedAt)
-{
-    using namespace std::chrono;
-    const auto clock = recordedAt.instant + recordedAt.utcOffset;
-    const auto time = clock - floor<days>(clock);
-    if (time < 4h || time >= 18h)
-        return DayPart::Evening;
-    return time < 12h ? DayPart::Morning : DayPart::Afternoon;
-}
-
 /// Lists those \p values as suspect that belong to a visible field, and not to an input of a formula.
 Result<void> addImpossibleValues(TrackerStatistics &statistics, ReadingSource &entries,
                                  const QList<ImpossibleValue> &values)
@@ -36,6 +26,16 @@ Result<void> addImpossibleValues(TrackerStatistics &statistics, ReadingSource &e
 }
 
 } // namespace
+
+DayPart dayPartOf(const OffsetDateTime &recordedAt)
+{
+    using namespace std::chrono;
+    const auto clock = recordedAt.instant + recordedAt.utcOffset;
+    const auto time = clock - floor<days>(clock);
+    if (time < hours(morningStartHour) || time >= 18h)
+        return DayPart::Evening;
+    return time < 12h ? DayPart::Morning : DayPart::Afternoon;
+}
 
 Breakdown::Breakdown(const TrackerView &tracker, std::vector<FieldScale> scales, int dayStartHour)
     : m_kind(tracker.kind),

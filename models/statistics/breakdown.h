@@ -6,6 +6,10 @@
 
 namespace daybook {
 
+constexpr int morningStartHour = 4; ///< earlier times belong to the evening
+
+DayPart dayPartOf(const OffsetDateTime &recordedAt);
+
 /// Accumulates the statistics of a period that do not follow from its days: the labels, the parts of the day
 /// and the omitted values.
 class Breakdown

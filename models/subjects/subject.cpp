@@ -55,11 +55,11 @@ SetupResult applySetup(const Tracker &tracker, const SetupAnswers &answers, cons
     return result;
 }
 
-QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale)
+QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale, FigureMedium medium)
 {
     if (statistics.overall.fields.isEmpty())
         return {};
-    QList<Figure> figures = subjectOf(statistics.tracker).figures({statistics, locale});
+    QList<Figure> figures = subjectOf(statistics.tracker).figures({statistics, locale, medium});
     figures.removeIf([](const Figure &figure) { return figure.value == unknownFigure(); });
     return figures;
 }

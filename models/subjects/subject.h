@@ -147,7 +147,8 @@ SetupResult applySetup(const Tracker &tracker, const SetupAnswers &answers, cons
                        QDate today, const QLocale &locale, Instant now = {});
 
 /// Returns the figures that suit the tracker's subject and have a value, the most important first.
-QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
+QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {},
+                             FigureMedium medium = FigureMedium::Screen);
 /// Returns the texts for \p summary, which belongs to the view leadingKeyOf().
 SummaryText summaryText(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale = {});
 

@@ -48,8 +48,9 @@ struct SubjectTraits
     enum class Limits { None, Lower, Upper, Both };
 
     QString name; ///< such as `blood-pressure`; stored in records, and names the icon `subject-NAME.svg`
-    bool isGeneric = false;    ///< nothing is known about the meaning of the fields
-    bool isMainlyNote = false; ///< the note is the content of an entry, and the values are optional
+    bool isGeneric = false;           ///< nothing is known about the meaning of the fields
+    bool isHealthMeasurement = false; ///< a report shows it on the page for an appointment
+    bool isMainlyNote = false;        ///< the note is the content of an entry, and the values are optional
     /// An entry is a payment with a payee and a label, and labels can have budgets.
     bool hasPayments = false;
     /// An entry is one portion. It settles one time of a reminder, and keeps its size if the unit changes.

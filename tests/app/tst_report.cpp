@@ -146,6 +146,143 @@ private Q_SLOTS:
         QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(request.trackerIds.first())));
     }
 
+    void opensWithOnePageForAppointment_data()
+    {
+        QTest::addColumn<bool>("isLetter");
+        QTest::newRow("A4") << false;
+        QTest::newRow("Letter") << true;
+    }
+
+    void opensWithOnePageForAppointment()
+    {
+        QFETCH(bool, isLetter);
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        const RecordId pressure = addTracker("Heart", "blood-pressure");
+        const RecordId daily = addTracker("Metoprolol", "medication");
+        const RecordId weekly = addTracker("Alendronate", "medication");
+        const RecordId asNeeded = addTracker("Ibuprofen", "medication");
+        run({"dose schedule Metoprolol --dose 50mg --times 08:00,20:00 --from 2026-02-01",
+             "dose schedule Metoprolol --dose 100mg --from 2026-03-09",
+             "dose skip Metoprolol \"2026-03-03 08:00\"",
+             "dose schedule Alendronate --dose 70mg --times 07:00 --days 7d --from 2026-03-02",
+             "dose schedule Ibuprofen --dose 400mg --days as-needed --from 2026-02-01"});
+        for (int day = 2; day <= 15; ++day) {
+            for (const int hour : {8, 20}) {
+                addAt(pressure, day, {hour, 0}, {"128", "82", "64"});
+                if (day != 4 && !(day == 3 && hour == 8))
+                    addAt(daily, day, {hour, 5}, {day < 9 ? "50" : "100"});
+            }
+        }
+        addAt(daily, 6, {9, 30}, {"50"}, u"Unsure"_s);
+        addAt(weekly, 2, {7, 0}, {"70"});
+        for (const auto &[day, hour] : {std::pair(5, 10), std::pair(5, 16), std::pair(11, 12)})
+            addAt(asNeeded, day, {hour, 0}, {"400"});
+
+        ReportRequest request{.trackerIds = {pressure, daily, weekly, asNeeded},
+                              .range = {{2026, 3, 2}, {2026, 3, 15}},
+                              .paperSize = isLetter ? PaperSize::Letter : PaperSize::A4};
+        const QStringList pages = pagesOf(request);
+        QVERIFY(pages.size() <= 3);
+        VERIFY_CONTAINS(pages.first(), "Metoprolol", "25 of 28 taken", "1 skipped, 2 not recorded, 1 extra",
+                        "Alendronate", "1 of 2 taken", "400 mg as needed", "3 dose", "on 2 day", "128/82",
+                        "Mar 9, 2026", u"Metoprolol: 50 mg → 100 mg");
+        QVERIFY(!pages.first().contains(u"Unsure"));
+        QCOMPARE(pages.join(u' ').count(u"128/82 · 64"), 28);
+        VERIFY_CONTAINS(pages.mid(1).join(u' '), "Tue, Mar 3, 2026 8:00", "9:30", "Unsure");
+
+        request.includesNotes = false;
+        request.label = u"left arm"_s;
+        const QString text = pagesOf(request).join(u' ');
+        VERIFY_CONTAINS(text, "25 of 28 taken");
+        QVERIFY(!text.contains(u"Unsure"));
+    }
+
+    void doseAfterMidnightBelongsToPreviousEvening()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        const RecordId drug = addTracker("Statin", "medication");
+        run({"dose schedule Statin --dose 20mg --times 22:00 --from 2026-03-02"});
+        addAt(drug, 3, {0, 30}, {"20"});
+        const auto textOf = [&](int day) {
+            return pagesOf({.trackerIds = {drug}, .range = {{2026, 3, day}, {2026, 3, day}}}).join(u' ');
+        };
+        VERIFY_CONTAINS(textOf(2), "1 of 1 taken", u"Mon, Mar 2, 2026 ✓ Tue 12:30");
+        VERIFY_CONTAINS(textOf(3), "0 of 1 taken");
+        QVERIFY(!textOf(3).contains(u"12:30"));
+    }
+
+    void gridKeepsEveryReading()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        const RecordId pressure = addTracker("Heart", "blood-pressure");
+        addAt(pressure, 2, {4, 0}, {"121", "71", "61"});
+        addAt(pressure, 2, {11, 59}, {"122", "72"}, u"Dizzy"_s);
+        addAt(pressure, 2, {12, 0}, {"123", "73", "63"});
+        addAt(pressure, 3, {3, 59}, {"124", "74", "64"});
+        addAt(pressure, 4, {}, {"125", "75", "65"});
+        addAt(pressure, 5, {9, 0}, {}, u"New cuff"_s);
+        ReportRequest request{.trackerIds = {pressure}, .range = m_march};
+        const QString text = pagesOf(request).join(u' ');
+        // The second reading of the morning is in the second line of the row.
+        const QRegularExpression grid(
+            u"Mon, Mar 2, 2026 4:00.AM +121/71 · 61 12:00.PM +123/73 · 63 Tue 3:59.AM +124/74 · 64 "
+            "11:59.AM +122/72.\\* Wed, Mar 4, 2026 125/75 · 65 .*Dizzy.*New cuff"_s);
+        QVERIFY2(text.contains(grid), qPrintable(text));
+        request.includesNotes = false;
+        QVERIFY(!pagesOf(request).join(u' ').contains(QRegularExpression(uR"(Dizzy|cuff|\*)"_s)));
+    }
+
+    void separatesTrackersOfDifferentPersons()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        ReportRequest request{
+            .trackerIds = {addTracker("Heart", "blood-pressure"), addTracker("Statin", "medication")},
+            .range = m_march};
+        Tracker drug = store().trackers()->forId(request.trackerIds.last());
+        drug.person = u"Anna"_s;
+        QVERIFY(store().saveTracker(drug));
+        const QStringList pages = pagesOf(request);
+        VERIFY_CONTAINS(pages.first(), "Anna", "Statin");
+        QVERIFY(!pages.first().contains(u"Heart") && !pages.last().contains(u"Anna"));
+        request.name = u"Anna"_s;
+        VERIFY_CONTAINS(pagesOf(request).constFirst(), "Statin", "Heart");
+    }
+
+    void overviewShrinksAndThenContinues()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        ReportRequest request{.trackerIds = {addTracker("Statin", "medication")}, .range = m_march};
+        for (int i = 1; i <= 8; ++i) {
+            request.trackerIds += addTracker("Heart" + QByteArray::number(i), "blood-pressure");
+            addAt(request.trackerIds.last(), 2, {8, 0}, {"120", "80"});
+            if (i == 4)
+                QCOMPARE(pagesOf(request).constFirst().count(u"120/80"), 4);
+        }
+        QCOMPARE(pagesOf(request).join(u' ').count(u"120/80"), 16); // as the latest reading, and in the grid
+    }
+
+    void hasDatesInsteadOfRelativeDays()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        const QList ids{addTracker("Spirit", "mood"), addTracker("Nights", "sleep"),
+                        addTracker("Scale", "weight"), addTracker("Power", "electricity"),
+                        addTracker("Statin", "medication")};
+        addAt(ids.at(0), 15, {8, 0}, {"4"});
+        addAt(ids.at(1), 15, {8, 0}, {"7"});
+        addAt(ids.at(2), 12, {8, 0}, {"70"});
+        addAt(ids.at(3), 1, {8, 0}, {"1000"});
+        addAt(ids.at(3), 14, {8, 0}, {"1100"});
+        addAt(ids.at(4), 14, {8, 0}, {"1"});
+        const QRegularExpression relative(uR"(today|yesterday|\sago|last\snight|this\smonth)"_s,
+                                          QRegularExpression::CaseInsensitiveOption |
+                                              QRegularExpression::UseUnicodePropertiesOption);
+        const Instant now = resolveLocalTime({{2026, 3, 15}, {12, 0}}).constFirst().instant;
+        for (const QList<RecordId> &chosen : {ids, ids.mid(0, 1), ids.mid(1, 1), ids.mid(2, 1)}) {
+            const QString text = pagesOf({.trackerIds = chosen}, now).join(u' ');
+            QVERIFY2(!text.contains(relative), qPrintable(text));
+        }
+    }
+
     void namesAndListsOmittedValues()
     {
         const QString text = pagesOf({{idOf("Secret")}, m_march}).join(u' ');
@@ -333,15 +470,50 @@ private:
     ProfilePaths paths() const { return ProfilePaths(m_cli.dataFolder()); }
     EntryStore &store() const { return m_application->session()->store(); }
 
-    ReportDialog::Document load(const ReportRequest &request) const
+    void run(const QList<QByteArray> &commands)
     {
-        return *loadReport(paths().database(store().account().id), request, Calendar(),
-                           m_application->clock().now(), {});
+        for (const QByteArray &command : commands) {
+            const ProcessResult result = m_cli.runCli(QProcess::splitCommand(QString::fromUtf8(command)));
+            QVERIFY2(result.exitCode == 0, result.description());
+        }
     }
 
-    QStringList pagesOf(const ReportRequest &request) const
+    RecordId addTracker(const QByteArray &name, const QByteArray &templateId)
     {
-        const auto document = load(request);
+        run({"tracker add " + name + " --template " + templateId});
+        m_added += store().trackers()->candidatesFor(QString::fromUtf8(name)).value(0).id;
+        return m_added.last();
+    }
+
+    void deleteAddedTrackers()
+    {
+        for (const RecordId &id : std::exchange(m_added, {}))
+            QVERIFY(BulkEditor(store()).deleteTracker(store().trackers()->forId(id)));
+    }
+
+    /// Adds an entry on \p day of March 2026. \p numbers are the values of the first fields.
+    void addAt(const RecordId &trackerId, int day, QTime time, const QList<const char *> &numbers,
+               const QString &note = {})
+    {
+        const QDate date(2026, 3, day);
+        EntryFields entry{.trackerId = trackerId, .recordedAt = date, .note = note};
+        if (time.isValid())
+            entry.recordedAt = resolveLocalTime({date, time}).constFirst();
+        const QList<TrackerField> fields = store().trackers()->forId(trackerId).visibleFields();
+        for (qsizetype i = 0; i < numbers.size(); ++i)
+            entry.setValue(fields[i].key, Quantity{quantity(numbers[i]).number, fields[i].unit});
+        QVERIFY(store().addEntry(checked(entry)));
+    }
+
+    ReportDialog::Document load(const ReportRequest &request, std::optional<Instant> now = {}) const
+    {
+        return *loadReport(paths().database(store().account().id), request, Calendar(),
+                           now.value_or(m_application->clock().now()), {});
+    }
+
+    QStringList pagesOf(const ReportRequest &request, std::optional<Instant> now = {}) const
+    {
+        const auto document = load(request, now);
         QStringList pages;
         for (int page = 0; page < document->pageCount(); ++page) {
             TextRecorder recorder;
@@ -353,6 +525,7 @@ private:
     }
 
     const DateRange m_march{{2026, 3, 1}, {2026, 3, 31}};
+    QList<RecordId> m_added;
     QTemporaryDir m_folder;
     Installation m_cli{m_folder.path()};
     std::unique_ptr<Application> m_application;

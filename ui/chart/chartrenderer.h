@@ -33,6 +33,8 @@ public:
 
     /// Returns the position of the highest point or bar of \p item.
     QPointF positionOf(qsizetype item) const;
+    /// Returns the position at which \p day starts on the time axis of a chart without bars.
+    QPointF startOf(QDate day) const { return {dayX(day, 0), m_plot.bottom()}; }
 
 private:
     struct Range

@@ -14,10 +14,8 @@ class QPrinter;
 
 namespace daybook {
 
-class ChartData;
-
-/// The pages of a report. Each tracker starts on a new page with its summary and chart, followed by its
-/// entries.
+/// The pages of a report. It opens with the AppointmentPages. Each other tracker starts on a new page with
+/// its summary and chart, followed by its entries.
 ///
 /// The colors are always light. Requires a QGuiApplication, but can be created and used in any thread.
 class ReportDocument
@@ -27,8 +25,8 @@ class ReportDocument
 public:
     /// Lays out \p sections, which must not be empty. The document is incomplete if \p progress has
     /// returned true. \p comparison gets the first page.
-    ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                   const Progress &progress = {}, const std::optional<FieldComparison> &comparison = {});
+    ReportDocument(const ReportRequest &request, QList<ReportSection> sections, const Progress &progress = {},
+                   const std::optional<FieldComparison> &comparison = {});
 
     /// Returns the names of the trackers and the period.
     QString title() const { return m_title; }
@@ -46,13 +44,11 @@ public:
 
 private:
     Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device, const Progress &progress) const;
+    void startPart(const QString &title, const DateRange &range, const TrackerStatistics &statistics);
+    void endPart(const QString &title, const DateRange &range, const TrackerStatistics &statistics);
     void addHeader(const QString &title, const QString &subtitle, const QString &name,
                    const TrackerStatistics &statistics);
     void addComparison(const FieldComparison &comparison);
-    void addFigures(const TrackerStatistics &statistics);
-    void addOmissions(const TrackerStatistics &statistics);
-    void addCharts(const TrackerStatistics &statistics);
-    void addChart(const ChartData &chart);
 
     QLocale m_locale;
     QPageSize m_pageSize;

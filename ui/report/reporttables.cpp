@@ -10,6 +10,7 @@
 #include "ui/chart/chartdata.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
+#include "ui/subjects/bloodpressure/readinggrid.h"
 #include "ui/subjects/money/labelbudgettable.h"
 
 #include <QRegularExpression>
@@ -209,7 +210,7 @@ QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const 
     return tables;
 }
 
-PageTable reportEntryTable(const ReportSection &section, bool includesNotes, const QLocale &locale)
+static PageTable entryListTable(const ReportSection &section, bool includesNotes, const QLocale &locale)
 {
     const ChartData chart(section.statistics);
     const Tracker &tracker = section.statistics.tracker;
@@ -281,6 +282,23 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
     if (includesNotes)
         addTextColumn(ReportTables::tr("Note"), &EntryFields::note);
     return table;
+}
+
+QList<PageTable> reportEntryTables(const ReportSection &section, bool includesNotes, const QLocale &locale)
+{
+    QList<PageTable> tables;
+    if (hasReadingGrid(section.statistics.tracker)) {
+        ReportSection noted = section;
+        noted.entries.removeIf(
+            [&](const EntryFields &entry) { return !includesNotes || entry.note.isEmpty(); });
+        tables << readingGrid(entryListTable(section, false, locale), section.entries, includesNotes, locale)
+               << entryListTable(noted, true, locale);
+        tables.last().title = ReportTables::tr("Notes");
+    } else {
+        tables << entryListTable(section, includesNotes, locale);
+    }
+    tables.removeIf([](const PageTable &table) { return table.rows.isEmpty(); });
+    return tables;
 }
 
 } // namespace daybook

@@ -9,7 +9,8 @@ namespace daybook {
 /// otherwise the totals by period and label. Omits tables that would be empty.
 QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const QLocale &locale);
 
-/// Returns the table of the entries in \p section. Marks values outside the target with a symbol and a color.
-PageTable reportEntryTable(const ReportSection &section, bool includesNotes, const QLocale &locale);
+/// Returns the tables of the entries in \p section: a list, or a grid and its notes for a blood pressure.
+/// Marks values outside the target with a symbol and a color. Omits tables that would be empty.
+QList<PageTable> reportEntryTables(const ReportSection &section, bool includesNotes, const QLocale &locale);
 
 } // namespace daybook

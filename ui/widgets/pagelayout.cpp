@@ -27,6 +27,11 @@ constexpr qreal maxColumnPadding = 48; ///< keeps the columns of a narrow table 
 constexpr qreal tableBarWidth = 120;
 constexpr qreal tableBarHeight = 7;
 
+PageTextStyle leadStyleOf(const PageTable::Column &column)
+{
+    return {tableTextSize, column.hasBoldLead ? QFont::Bold : QFont::Normal};
+}
+
 PageLayout::PaintFunction pageTextItem(const QRectF &rect, const QString &text, const PageTextStyle &style,
                                        Qt::Alignment alignment)
 {
@@ -126,7 +131,12 @@ void PageLayout::addRule(const QColor &color)
              color](QPainter &painter) { painter.fillRect(line, color); });
 }
 
-/// Adds a \p title and a \p remark opposite it. Starts a new page unless \p keptHeight more units fit.
+void PageLayout::addParagraph(const QString &text, const PageTextStyle &style)
+{
+    for (const QString &line : style.wrap(text, contentRect().width() - 4))
+        addText(allocate(style.pixelSize + 5), line, style);
+}
+
 void PageLayout::addHeading(const QString &title, const QString &remark, qreal keptHeight)
 {
     constexpr qreal height = 24;
@@ -135,23 +145,32 @@ void PageLayout::addHeading(const QString &title, const QString &remark, qreal k
     if (m_top + height + keptHeight > contentRect().bottom())
         startPage();
     const QRectF rect = allocate(height);
-    addText(rect, title, {13, QFont::Bold, m_textColor});
-    addText(rect, remark, {10, QFont::Normal, m_mutedColor}, Qt::AlignRight);
+    const PageTextStyle titleStyle{13, QFont::Bold, m_textColor};
+    const PageTextStyle remarkStyle{10, QFont::Normal, m_mutedColor};
+    addText(rect, title, titleStyle);
+    const qreal width = QFontMetricsF(titleStyle.font()).horizontalAdvance(title) + tableColumnGap +
+                        QFontMetricsF(remarkStyle.font()).horizontalAdvance(remark);
+    if (width <= rect.width())
+        addText(rect, remark, remarkStyle, Qt::AlignRight);
+    else
+        addParagraph(remark, remarkStyle);
 }
 
 /// Returns the widths of the columns. If the text does not fit, the widest columns shrink to one width.
 QList<qreal> PageLayout::columnWidths(const PageTable &table) const
 {
-    const QFontMetricsF metrics(PageTextStyle{tableTextSize}.font());
-    const auto widthOf = [&metrics](const auto &texts) {
-        qreal width = 0;
-        for (const QString &text : texts)
-            width = std::max(width, metrics.horizontalAdvance(text) + 2);
-        return width;
-    };
     QList<qreal> widths;
     QList<qreal> compactWidths; // With wrapped titles.
     for (qsizetype column = 0; column < table.columns.size(); ++column) {
+        const QFontMetricsF metrics(leadStyleOf(table.columns[column]).font());
+        const auto widthOf = [&metrics](const auto &texts) {
+            qreal width = 0;
+            for (const QString &text : texts) {
+                for (const QString &line : text.split(u'\n'))
+                    width = std::max(width, metrics.horizontalAdvance(line) + 2);
+            }
+            return width;
+        };
         const QString &title = table.columns[column].title;
         QSet<QString> texts;
         qreal barWidth = 0;
@@ -192,7 +211,7 @@ void PageLayout::addTable(const PageTable &table, const Progress &progress)
     const auto linesOf = [&](const QList<PageTable::Cell> &row, qsizetype column) {
         QStringList &lines = wrappedTexts[column][row[column].text];
         if (lines.isEmpty())
-            lines = PageTextStyle{tableTextSize}.wrap(row[column].text, widths[column]);
+            lines = leadStyleOf(table.columns[column]).wrap(row[column].text, widths[column]);
         return lines;
     };
     const auto lineCountOf = [&](const QList<PageTable::Cell> &row) {
@@ -201,22 +220,29 @@ void PageLayout::addTable(const PageTable &table, const Progress &progress)
             count = std::max(count, linesOf(row, column).size());
         return count;
     };
+    QList<PageTable::Cell> header;
+    for (const PageTable::Column &column : table.columns)
+        header.append({column.title, m_mutedColor});
+    const auto weightOf = [&](const QList<PageTable::Cell> &row, qsizetype column, qsizetype line) {
+        if (!table.columns[column].hasBoldLead || &row == &header)
+            return QFont::Normal;
+        const QString lead = row[column].text.section(u'\n', 0, 0);
+        const bool isLead = line < leadStyleOf(table.columns[column]).wrap(lead, widths[column]).size();
+        return isLead ? QFont::Bold : QFont::Normal;
+    };
     const auto addLine = [&](const QList<PageTable::Cell> &row, qsizetype line) {
         QRectF rect = allocate(tableLineHeight);
         for (qsizetype column = 0; column < row.size(); ++column) {
             rect.setWidth(widths[column]);
             const QColor color = row[column].color.isValid() ? row[column].color : m_textColor;
             if (const QString text = linesOf(row, column).value(line); !text.isEmpty())
-                addItem(pageTextItem(rect, text, {tableTextSize, QFont::Normal, color},
+                addItem(pageTextItem(rect, text, {tableTextSize, weightOf(row, column, line), color},
                                      table.columns[column].alignment));
             if (const auto &percentage = row[column].barPercentage; percentage && line == 0)
                 addItem(pageBarItem(rect, *percentage, color));
             rect.translate(widths[column] + tableColumnGap, 0);
         }
     };
-    QList<PageTable::Cell> header;
-    for (const PageTable::Column &column : table.columns)
-        header.append({column.title, m_mutedColor});
     const auto addHeader = [&](qreal keptHeight) {
         addHeading(table.title, table.remark, keptHeight);
         addSpacing(tableRowPadding);

@@ -33,6 +33,7 @@ struct PageTable
     {
         QString title;
         Qt::Alignment alignment = Qt::AlignLeft;
+        bool hasBoldLead = false; ///< the text of each cell is bold up to its first line break
     };
     struct Cell
     {
@@ -76,6 +77,10 @@ public:
     /// Adds a line of \p text to the last page, and elides it to the width of \p rect.
     void addText(const QRectF &rect, const QString &text, const PageTextStyle &style,
                  Qt::Alignment alignment = Qt::AlignLeft);
+    /// Adds \p text with as many lines as it needs.
+    void addParagraph(const QString &text, const PageTextStyle &style);
+    /// Adds a \p title and a \p remark opposite it. Starts a new page unless \p keptHeight more units fit.
+    void addHeading(const QString &title, const QString &remark, qreal keptHeight);
     /// Adds \p table with wrapped cells, and repeats its header on each page. Splits a row only if it is
     /// taller than half a page. Returns early once \p progress returns true.
     void addTable(const PageTable &table, const Progress &progress = {});
@@ -85,7 +90,6 @@ public:
 
 private:
     QList<qreal> columnWidths(const PageTable &table) const;
-    void addHeading(const QString &title, const QString &remark, qreal keptHeight);
     void addRule(const QColor &color);
 
     QSizeF m_pageSize;

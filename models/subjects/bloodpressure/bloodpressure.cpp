@@ -14,7 +14,10 @@ class BloodPressureSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(BloodPressureSubject)
 
 public:
-    BloodPressureSubject() : Subject({.name = u"blood-pressure"_s, .valueRules = valueRules()}) {}
+    BloodPressureSubject()
+        : Subject({.name = u"blood-pressure"_s, .isHealthMeasurement = true, .valueRules = valueRules()})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

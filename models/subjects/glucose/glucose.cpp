@@ -12,7 +12,13 @@ class GlucoseSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(GlucoseSubject)
 
 public:
-    GlucoseSubject() : Subject({.name = u"glucose"_s, .hasMeansByLabel = true, .valueRules = valueRules()}) {}
+    GlucoseSubject()
+        : Subject({.name = u"glucose"_s,
+                   .isHealthMeasurement = true,
+                   .hasMeansByLabel = true,
+                   .valueRules = valueRules()})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &locale) const override
     {

@@ -38,8 +38,9 @@ QList<Figure> monthFigures(const FigureBuilder &builder, const Bucket &month)
 {
     const QDate today = builder.statistics().today;
     const QLocale &locale = builder.locale();
-    const bool isCurrent = month.period.range.contains(today);
-    const QString name = meterMonthName(month, today, locale);
+    const bool isCurrent = month.period.range.contains(today) && !builder.isForPaper();
+    const QString name =
+        builder.isForPaper() ? periodText(month.period, locale) : meterMonthName(month, today, locale);
     Figure use = builder.total(u"month"_s, isCurrent ? MeterSubject::tr("This month") : name, month);
     if (month.range != month.period.range)
         use.detail = MeterSubject::tr("until %1").arg(dateText(month.range.to, today, locale));

@@ -14,7 +14,10 @@ class MoodSubject final : public Subject
     Q_DECLARE_TR_FUNCTIONS(MoodSubject)
 
 public:
-    MoodSubject() : Subject({.name = u"mood"_s, .limits = SubjectTraits::Limits::None}) {}
+    MoodSubject()
+        : Subject({.name = u"mood"_s, .isHealthMeasurement = true, .limits = SubjectTraits::Limits::None})
+    {
+    }
 
     QList<TrackerTemplate> templates(const QLocale &) const override
     {

@@ -14,6 +14,7 @@ class SleepSubject final : public Subject
 public:
     SleepSubject()
         : Subject({.name = u"sleep"_s,
+                   .isHealthMeasurement = true,
                    .limits = SubjectTraits::Limits::Lower,
                    .valueRules = valueRules(),
                    .importRules = {

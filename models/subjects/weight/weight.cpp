@@ -19,6 +19,7 @@ class WeightSubject final : public Subject
 public:
     WeightSubject()
         : Subject({.name = u"weight"_s,
+                   .isHealthMeasurement = true,
                    .showsLatestResult = true,
                    .hasGoal = true,
                    .heightKey = heightKey,
