@@ -20,6 +20,7 @@
 #include <QPaintEngine>
 #include <QPrinter>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QScrollBar>
 #include <QTemporaryDir>
 
