@@ -188,7 +188,7 @@ private Q_SLOTS:
                         "Alendronate", "1 of 2 taken", "400 mg as needed", "3 dose", "on 2 day", "128/82",
                         "Mar 9, 2026", u"Metoprolol: 50 mg → 100 mg");
         QVERIFY(!pages.first().contains(u"Unsure"));
-        QCOMPARE(pages.join(u' ').count(u"128/82 · 64"), 28);
+        QCOMPARE(pages.join(u' ').count(u"128/82\u00a0·\u00a064"), 28);
         VERIFY_CONTAINS(pages.mid(1).join(u' '), "Tue, Mar 3, 2026 8:00", "9:30", "Unsure");
 
         request.includesNotes = false;
@@ -223,12 +223,14 @@ private Q_SLOTS:
         addAt(pressure, 4, {}, {"125", "75", "65"});
         addAt(pressure, 5, {9, 0}, {}, u"New cuff"_s);
         ReportRequest request{.trackerIds = {pressure}, .range = m_march};
-        const QString text = pagesOf(request).join(u' ');
+        const QString text = pagesOf(request).join(u' ').simplified();
         // The second reading of the morning is in the second line of the row.
-        const QRegularExpression grid(
-            u"Mon, Mar 2, 2026 4:00.AM +121/71 · 61 12:00.PM +123/73 · 63 Tue 3:59.AM +124/74 · 64 "
-            "11:59.AM +122/72.\\* Wed, Mar 4, 2026 125/75 · 65 .*Dizzy.*New cuff"_s);
-        QVERIFY2(text.contains(grid), qPrintable(text));
+        VERIFY_CONTAINS(text,
+                        u"Mon, Mar 2, 2026 4:00 AM 121/71 · 61 12:00 PM 123/73 · 63 Tue 3:59 AM 124/74 · 64 "
+                        "11:59 AM 122/72 *",
+                        u"Wed, Mar 4, 2026 125/75 · 65");
+        VERIFY_CONTAINS(text.section(QCoreApplication::translate("ReportTables", "Notes"), 1), "122 72 Dizzy",
+                        "New cuff");
         request.includesNotes = false;
         QVERIFY(!pagesOf(request).join(u' ').contains(QRegularExpression(uR"(Dizzy|cuff|\*)"_s)));
     }
@@ -256,8 +258,8 @@ private Q_SLOTS:
         for (int i = 1; i <= 8; ++i) {
             request.trackerIds += addTracker("Heart" + QByteArray::number(i), "blood-pressure");
             addAt(request.trackerIds.last(), 2, {8, 0}, {"120", "80"});
-            if (i == 4)
-                QCOMPARE(pagesOf(request).constFirst().count(u"120/80"), 4);
+            if (i == 3)
+                QCOMPARE(pagesOf(request).constFirst().count(u"120/80"), 3);
         }
         QCOMPARE(pagesOf(request).join(u' ').count(u"120/80"), 16); // as the latest reading, and in the grid
     }

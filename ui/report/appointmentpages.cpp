@@ -220,15 +220,17 @@ void AppointmentPages::addOverview(PageLayout &layout, const Density &density, c
         const ChartData chart = reportCharts(statistics).constFirst();
         const QList<Figure> figures = reportFigures(statistics, locale);
         const bool isEmpty = chart.items().isEmpty();
+        // Two series, such as both pressures, would be flat lines in a low chart.
+        const qreal height = std::max(density.chartHeight, chart.fields().size() > 1 ? 150.0 : 0.0);
         layout.addHeading(statistics.tracker.title(), isEmpty ? chart.summary(locale) : QString(),
-                          isEmpty ? 0 : density.chartHeight + 72);
+                          isEmpty ? 0 : height + 72);
         if (density.hasTiles)
             addFigureTiles(layout, figures);
         else if (!figures.isEmpty())
             layout.addParagraph(figureParagraph(figures), reportText(11));
         addOmissionTexts(layout, statistics, locale);
         if (!isEmpty) {
-            addReportChart(layout, chart, density.chartHeight, locale, changesIn(chart, locale));
+            addReportChart(layout, chart, height, locale, changesIn(chart, locale));
             if (std::exchange(needsLegend, false))
                 addDoseChangeLegend(layout, doseChangesOf(drugs(), range(), locale), locale);
         }

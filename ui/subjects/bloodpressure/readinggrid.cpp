@@ -27,7 +27,7 @@ PageTable::Cell readingCell(const QList<PageTable::Cell> &row)
     PageTable::Cell cell;
     QStringList values;
     for (const PageTable::Cell &value : row.mid(firstPressureColumn)) {
-        values += value.text.isEmpty() ? unknownFigure() : value.text;
+        values += value.text.isEmpty() ? unknownFigure() : QString(value.text).remove(QChar::Nbsp);
         if (value.color.isValid())
             cell.color = value.color;
     }
@@ -37,7 +37,7 @@ PageTable::Cell readingCell(const QList<PageTable::Cell> &row)
         return cell;
     const QString diastolic = values.size() > 1 ? values.takeAt(1) : unknownFigure();
     values.first() += u'/' + diastolic;
-    cell.text = values.join(u" · "_s);
+    cell.text = values.join(u"\u00a0·\u00a0"_s); // A narrow cell wraps after the time.
     return cell;
 }
 

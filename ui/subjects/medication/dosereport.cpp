@@ -27,7 +27,19 @@ bool hasOtherAmount(const ScheduledDose &dose, const TrackerField &field)
     return dose.taken && dose.amount && dose.taken->amount != field.toDisplay(dose.amount);
 }
 
-/// Returns a line for each schedule that applies on one of \p days, newest first.
+QString scheduleDatesText(const DateRange &range, QDate today, const QLocale &locale)
+{
+    const auto dateOf = [&locale](QDate day) { return periodText({{day, day}}, locale); };
+    if (range.isBounded())
+        return periodText({range}, locale);
+    if (range.from.isNull())
+        return DoseReport::tr("until %1").arg(dateOf(range.to));
+    return (range.from > today ? DoseReport::tr("from %1") : DoseReport::tr("since %1"))
+        .arg(dateOf(range.from));
+}
+
+/// Returns a line for each schedule that applies on one of \p days, newest first. Planned schedules come
+/// last, because a reader takes the first line for the current one.
 QString scheduleHistoryText(const Doses &doses, const DateRange &days, const TrackerField &field,
                             const QLocale &locale)
 {
@@ -41,12 +53,10 @@ QString scheduleHistoryText(const Doses &doses, const DateRange &days, const Tra
             lines.prepend(text);
             continue;
         }
-        const bool isPlanned = range.from > doses.today && range.to.isNull();
-        QString dates = isPlanned
-                            ? DoseReport::tr("From %1").arg(periodText({{range.from, range.from}}, locale))
-                            : periodText({range}, locale);
-        //: A schedule and its days, such as "50 mg as needed (Since Jan 4, 2027)"
-        lines.prepend(DoseReport::tr("%1 (%2)").arg(text, dates.replace(u' ', QChar::Nbsp)));
+        QString dates = scheduleDatesText(range, doses.today, locale);
+        //: A schedule and its days, such as "50 mg as needed (since Jan 4, 2027)"
+        const QString line = DoseReport::tr("%1 (%2)").arg(text, dates.replace(u' ', QChar::Nbsp));
+        lines.insert(range.from > doses.today ? lines.size() : 0, line);
     }
     return lines.isEmpty() ? DoseReport::tr("No schedule in this period") : lines.join(u'\n');
 }
@@ -242,7 +252,7 @@ void paintDoseChanges(QPainter &painter, const std::function<QPointF(QDate)> &st
     };
     QList<Mark> marks;
     const qreal y = top + doseMarkHeight / 2;
-    painter.setPen(QPen(lightPalette().text(), 0.8));
+    painter.setPen(QPen(lightPalette().placeholderText(), 0.8));
     for (const DoseChange &change : changes) {
         const QPointF bottom = startOf(change.day);
         painter.drawLine(QPointF(bottom.x(), y), bottom);
@@ -263,6 +273,7 @@ void addDoseChangeLegend(PageLayout &layout, const QList<DoseChange> &changes, c
 {
     constexpr qreal indent = 24;
     const PageTextStyle style{10, QFont::Normal, lightPalette().text().color()};
+    layout.addSpacing(changes.isEmpty() ? 0 : 6);
     for (const DoseChange &change : changes) {
         const QString text = dayText(change.day, {}, locale) + u"  ·  "_s + change.texts.join(u";  "_s);
         QString number = locale.toString(change.number);
