@@ -180,7 +180,7 @@ void ReportDialog::addPeriods(const Calendar &calendar, QDate today, const DateR
     const Period year = calendar.period(PeriodUnit::Year, today);
     add(tr("This Month"), month.range);
     add(tr("Last Month"), month.shifted(-1).range);
-    for (const int count : {30, 90, 365})
+    for (const int count : {14, 30, 90, 365})
         add(tr("Last %Ln Day(s)", nullptr, count), Period::lastDays(count, today).range);
     add(tr("This Year"), year.range);
     add(tr("Last Year"), year.shifted(-1).range);
