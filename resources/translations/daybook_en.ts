@@ -22,6 +22,24 @@
     </message>
 </context>
 <context>
+    <name>DoseReport</name>
+    <message numerus="yes">
+        <source>on %Ln day(s)</source>
+        <extracomment>Follows a number of doses.</extracomment>
+        <translation>
+            <numerusform>on %Ln day</numerusform>
+            <numerusform>on %Ln days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with another amount</source>
+        <translation>
+            <numerusform>%Ln with another amount</numerusform>
+            <numerusform>%Ln with another amount</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DoseText</name>
     <message numerus="yes">
         <source>Every %n day(s)</source>

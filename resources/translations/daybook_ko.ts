@@ -110,6 +110,21 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>AppointmentPages</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Health Overview</source>
+        <translation>건강 요약</translation>
+    </message>
+</context>
+<context>
     <name>AttemptText</name>
     <message>
         <source>Created</source>
@@ -748,6 +763,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>DoseChanges</name>
+    <message>
+        <source>first schedule, %1</source>
+        <extracomment>%1 is a schedule, such as &quot;50 mg at 08:00 · Every day&quot;.</extracomment>
+        <translation>첫 복용 일정, %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>DoseEditor</name>
     <message>
         <source>No dose is scheduled for %1.</source>
@@ -808,6 +835,96 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The dose of %1 counts as an extra dose.</source>
         <translation>%1 복용을 추가 복용으로 계산합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>DoseReport</name>
+    <message>
+        <source>until %1</source>
+        <translation>%1까지</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>%1부터 예정</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>%1부터</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <extracomment>A schedule and its days, such as &quot;50 mg as needed (since Jan 4, 2027)&quot;</extracomment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>No schedule in this period</source>
+        <translation>이 기간에는 복용 일정 없음</translation>
+    </message>
+    <message numerus="yes">
+        <source>on %Ln day(s)</source>
+        <extracomment>Follows a number of doses.</extracomment>
+        <translation>
+            <numerusform>복용한 날 %Ln일</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with another amount</source>
+        <translation>
+            <numerusform>다른 용량 %Ln회</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (for %2)</source>
+        <extracomment>A dose, such as &quot;✓ Tue 00:30&quot;, and the time for which it was scheduled</extracomment>
+        <translation>%1 (%2 복용분)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Medication</source>
+        <translation>복약</translation>
+    </message>
+    <message>
+        <source>Drug</source>
+        <translation>약</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>복용 일정</translation>
+    </message>
+    <message>
+        <source>Doses</source>
+        <translation>복용 기록</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Not recorded</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>Extra</source>
+        <translation>추가 복용</translation>
+    </message>
+    <message>
+        <source>Taken</source>
+        <translation>복용</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>메모</translation>
+    </message>
+    <message>
+        <source>Not listed: doses taken on their day and with the scheduled amount</source>
+        <translation>예정된 날에 예정된 용량으로 복용한 기록은 생략</translation>
     </message>
 </context>
 <context>
@@ -2323,6 +2440,24 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
             <numerusform>불가능한 “%1” 값 %Ln개는 통계에서 제외됩니다. 값을 수정하거나 확인하면 통계에 포함됩니다.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) found</source>
+        <translation>
+            <numerusform>기록 %Ln개 찾음</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 spent</source>
+        <translation>%1 지출</translation>
+    </message>
+    <message>
+        <source>%1 received</source>
+        <translation>%1 수입</translation>
+    </message>
+    <message>
+        <source>%1: %2 in total</source>
+        <translation>%1: 합계 %2</translation>
+    </message>
 </context>
 <context>
     <name>GlucoseSubject</name>
@@ -2353,6 +2488,64 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>“%1” is not a range. Enter the lowest and the highest value, with a dash between them.</source>
         <translation>“%1”은(는) 범위가 아닙니다. 최솟값과 최댓값을 대시로 이어서 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>HabitMeans</name>
+    <message>
+        <source>The mean of “%1” on the same day:</source>
+        <translation>같은 날의 “%1” 평균:</translation>
+    </message>
+    <message>
+        <source>The mean of “%1” on the next day:</source>
+        <translation>다음 날의 “%1” 평균:</translation>
+    </message>
+    <message>
+        <source>The mean of “%1” on the previous day:</source>
+        <translation>전날의 “%1” 평균:</translation>
+    </message>
+    <message>
+        <source>“%1” avoided: %2 (%3)</source>
+        <translation>“%1” 참은 날: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>“%1” not avoided: %2 (%3)</source>
+        <translation>“%1” 참지 못한 날: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>“%1” done: %2 (%3)</source>
+        <translation>“%1” 완료한 날: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>“%1” not done: %2 (%3)</source>
+        <translation>“%1” 완료하지 않은 날: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>These are too few days for a comparison.</source>
+        <translation>비교하기에는 날짜가 너무 적습니다.</translation>
+    </message>
+    <message>
+        <source>A difference does not show that one affects the other.</source>
+        <translation>차이가 있어도 한쪽이 다른 쪽에 영향을 준다는 뜻은 아닙니다.</translation>
+    </message>
+</context>
+<context>
+    <name>HabitPause</name>
+    <message>
+        <source>“%1” is not a habit. Choose a habit to pause.</source>
+        <translation>“%1” 트래커는 습관이 아닙니다. 일시 중지할 습관을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Choose a last day that is not before the first day of the pause.</source>
+        <translation>일시 중지의 첫날보다 이르지 않은 마지막 날을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>A pause lasts at most a year. Choose fewer days, or archive the habit.</source>
+        <translation>일시 중지는 최대 1년입니다. 기간을 줄이거나 습관을 보관하세요.</translation>
+    </message>
+    <message>
+        <source>None of these days is paused. Choose the days of a pause.</source>
+        <translation>이 기간에는 일시 중지된 날이 없습니다. 일시 중지된 날을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -2446,6 +2639,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>
             <numerusform>주 %n회</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>paused until %1</source>
+        <translation>%1까지 일시 중지</translation>
     </message>
 </context>
 <context>
@@ -3399,6 +3596,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Show a link that signs in another computer</source>
         <translation>다른 컴퓨터에서 로그인할 링크 표시</translation>
     </message>
+    <message>
+        <source>Pau&amp;se Habit…</source>
+        <translation>습관 일시 중지(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Skip a range of days, or resume the habit</source>
+        <translation>일정 기간을 건너뛰거나 습관을 재개합니다</translation>
+    </message>
 </context>
 <context>
     <name>MeterSubject</name>
@@ -4145,6 +4350,37 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>ReadingGrid</name>
+    <message>
+        <source>* has a note</source>
+        <translation>* 메모 있음</translation>
+    </message>
+    <message>
+        <source>Morning</source>
+        <translation>아침</translation>
+    </message>
+    <message>
+        <source>Afternoon</source>
+        <translation>오후</translation>
+    </message>
+    <message>
+        <source>Evening</source>
+        <translation>저녁</translation>
+    </message>
+    <message>
+        <source>Without a time</source>
+        <translation>시각 없음</translation>
+    </message>
+    <message>
+        <source>Readings</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>날짜</translation>
+    </message>
+</context>
+<context>
     <name>RecoveryFlow</name>
     <message>
         <source>Recovering entries…</source>
@@ -4311,6 +4547,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Cost</source>
         <translation>비용</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>메모</translation>
     </message>
 </context>
 <context>
@@ -5136,6 +5376,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The column “%1” is the start of “%2”, and each entry gets the time of its end.</source>
         <translation>“%1” 열은 “%2”의 시작 시각이며, 각 기록에는 끝난 시각이 저장됩니다.</translation>
+    </message>
+    <message>
+        <source>The column “%1” has texts such as “%2” and “%3”. Does each need its own tracker?</source>
+        <translation>“%1” 열에 “%2”, “%3” 등의 텍스트가 있습니다. 각각 별도의 트래커로 가져오시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Use Separate Trackers</source>
+        <translation>별도 트래커 사용</translation>
+    </message>
+    <message>
+        <source>Keep as Notes</source>
+        <translation>메모로 유지</translation>
     </message>
 </context>
 <context>
@@ -6245,16 +6497,8 @@ Last error: %2</source>
         <translation>변경 사항 검토</translation>
     </message>
     <message>
-        <source>Go to Today</source>
-        <translation>오늘로 이동</translation>
-    </message>
-    <message>
         <source>Reminders appear only while Daybook is running. It can start at login, and keep running after you close the window.</source>
         <translation>알림은 Daybook이 실행 중일 때만 표시됩니다. 로그인할 때 시작하고, 창을 닫은 뒤에도 계속 실행할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Reminders appear only while Daybook is running. It can start at login. Minimize its window instead of closing it.</source>
-        <translation>알림은 Daybook이 실행 중일 때만 표시됩니다. 로그인할 때 시작할 수 있습니다. 창은 닫지 말고 최소화하세요.</translation>
     </message>
     <message>
         <source>Keep Running</source>
@@ -7131,6 +7375,14 @@ If you have moved the database, quit and put it back in this folder:
         <extracomment>A tracker, and a sentence about one of its doses</extracomment>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>The habit is paused: %1.</source>
+        <translation>습관을 일시 중지했습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The habit is no longer paused: %1.</source>
+        <translation>습관의 일시 중지를 해제했습니다: %1.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::DayGridDialog</name>
@@ -7557,6 +7809,19 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>Two Doses</source>
         <translation>두 번 복용</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>입력 예정</translation>
+    </message>
+    <message>
+        <source>Due: %1</source>
+        <extracomment>%1 is a list of trackers.</extracomment>
+        <translation>입력할 시간: %1</translation>
+    </message>
+    <message>
+        <source>Nothing to do for now</source>
+        <translation>지금은 할 일 없음</translation>
     </message>
 </context>
 <context>
@@ -9108,9 +9373,8 @@ Write above and press Ctrl+Enter.</source>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Reminder: an entry is due for %1.</source>
-        <extracomment>%1 is a list of trackers.</extracomment>
-        <translation>미리 알림: %1 기록을 입력할 시간입니다.</translation>
+        <source>Daybook keeps running for your reminders. To end it, choose File &gt; Quit.</source>
+        <translation>알림을 위해 Daybook이 계속 실행됩니다. 끝내려면 파일 &gt; 종료를 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -9259,6 +9523,37 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Correct the Unit…</source>
         <translation>단위 정정…</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::PauseDialog</name>
+    <message>
+        <source>Pause Habit</source>
+        <translation>습관 일시 중지</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>일시 중지(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;First day:</source>
+        <translation>첫날(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;Last day:</source>
+        <translation>마지막 날(&amp;L):</translation>
+    </message>
+    <message>
+        <source>On paused days, “%1” has no reminder, and its streak does not break.</source>
+        <translation>일시 중지된 날에는 “%1” 습관의 미리 알림이 없고 연속 달성이 끊기지 않습니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Resume</source>
+        <translation>재개(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Count these days again</source>
+        <translation>이 기간을 다시 집계합니다</translation>
     </message>
 </context>
 <context>
@@ -10315,6 +10610,10 @@ Last error: %2 %3</source>
         <extracomment>The words before and after the number of a day of the month</extracomment>
         <translation>%1일</translation>
     </message>
+    <message>
+        <source>Daily</source>
+        <translation>매일</translation>
+    </message>
 </context>
 <context>
     <name>daybook::SearchField</name>
@@ -10370,6 +10669,25 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::SettingButtons</name>
+    <message>
+        <source>Schedule…</source>
+        <translation>복용 일정…</translation>
+    </message>
+    <message>
+        <source>Recurring Entries…</source>
+        <translation>반복 기록…</translation>
+    </message>
+    <message>
+        <source>Budgets…</source>
+        <translation>예산…</translation>
+    </message>
+    <message>
+        <source>Prices…</source>
+        <translation>요금…</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SettingsController</name>
     <message>
         <source>The start at login could not be changed. Check that you can write to %1.</source>
@@ -10409,10 +10727,6 @@ Last error: %2 %3</source>
     <message>
         <source>Show &amp;notifications</source>
         <translation>알림 표시(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep running in the system tray</source>
-        <translation>시스템 트레이에서 계속 실행(&amp;K)</translation>
     </message>
     <message>
         <source>All Devices of This Account</source>
@@ -10467,8 +10781,12 @@ Last error: %2 %3</source>
         <translation>동기화와 알림은 앱이 실행 중이어야 동작합니다.</translation>
     </message>
     <message>
-        <source>Reminders need the running app. There is no tray now.</source>
-        <translation>알림은 앱이 실행 중이어야 합니다. 지금은 트레이가 없습니다.</translation>
+        <source>&amp;Keep running after the window is closed</source>
+        <translation>창을 닫아도 계속 실행(&amp;K)</translation>
+    </message>
+    <message>
+        <source>There is no tray now, so closing minimizes the window.</source>
+        <translation>지금은 트레이가 없으므로 창을 닫으면 최소화됩니다.</translation>
     </message>
 </context>
 <context>
@@ -11685,20 +12003,16 @@ Select a single entry to see its sync details.</source>
         <source>Label</source>
         <translation>라벨</translation>
     </message>
+    <message>
+        <source>Note, then %1</source>
+        <translation>메모 입력 후 %1 선택</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerChart</name>
     <message>
         <source>Show or hide this field in the chart</source>
         <translation>차트에서 이 필드 표시 또는 숨기기</translation>
-    </message>
-    <message>
-        <source>Budgets…</source>
-        <translation>예산…</translation>
-    </message>
-    <message>
-        <source>Set a budget for each label</source>
-        <translation>라벨별로 예산을 설정합니다</translation>
     </message>
 </context>
 <context>
@@ -11906,20 +12220,8 @@ Select a single entry to see its sync details.</source>
         <translation>그룹(&amp;U):</translation>
     </message>
     <message>
-        <source>Add fields and formulas, and set formats, a default value and a group</source>
-        <translation>필드와 수식을 추가하고 형식, 기본값, 그룹을 설정합니다</translation>
-    </message>
-    <message>
-        <source>The range is optional. A day whose total is outside it is marked.</source>
-        <translation>범위는 선택 사항입니다. 합계가 범위를 벗어난 날은 따로 표시됩니다.</translation>
-    </message>
-    <message>
         <source>The range is optional. A value outside it is marked. Set one limit or both.</source>
         <translation>범위는 선택 사항입니다. 범위를 벗어난 값은 따로 표시됩니다. 하한과 상한 중 하나 또는 둘 다 설정하세요.</translation>
-    </message>
-    <message>
-        <source>Goal and budget are optional, and apply to the total of each period.</source>
-        <translation>목표와 예산은 선택 사항이며 각 기간의 합계에 적용됩니다.</translation>
     </message>
     <message>
         <source>Select at least one day.</source>
@@ -11928,6 +12230,18 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>A year ago</source>
         <translation>1년 전</translation>
+    </message>
+    <message>
+        <source>Show the other settings, such as fields, formulas and the group</source>
+        <translation>필드, 수식, 그룹 등 나머지 설정을 표시합니다</translation>
+    </message>
+    <message>
+        <source>A target is optional, and applies to the total of each period.</source>
+        <translation>목표는 선택 사항이며 각 기간의 합계에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>A target is optional. A day whose total misses it is marked.</source>
+        <translation>목표는 선택 사항입니다. 합계가 목표를 벗어난 날은 따로 표시됩니다.</translation>
     </message>
 </context>
 <context>
@@ -12065,6 +12379,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Range to</source>
         <translation>범위 상한</translation>
+    </message>
+    <message>
+        <source>Limit (at most)</source>
+        <translation>한도(이하)</translation>
     </message>
 </context>
 <context>
@@ -12402,6 +12720,14 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Redo</source>
         <translation>다시 실행</translation>
+    </message>
+    <message>
+        <source>The days are paused again.</source>
+        <translation>해당 기간을 다시 일시 중지했습니다.</translation>
+    </message>
+    <message>
+        <source>The days are no longer paused.</source>
+        <translation>해당 기간의 일시 중지를 해제했습니다.</translation>
     </message>
 </context>
 <context>
