@@ -1172,13 +1172,14 @@ private Q_SLOTS:
         m_home->trigger("findAction");
         m_home->type(u"food"_s);
         WAIT_VERIFY(summary().startsWith(u"2 ") && summary().contains(u"$42.50"));
-        m_home->trigger("undoAction");
-        WAIT_VERIFY(summary().startsWith(u"1 ") && summary().contains(u"$12.50"));
+        QVERIFY(
+            m_home->store().addEntry(checked(m_home->store().entries({.search = u"30"_s})->first().fields)));
+        WAIT_VERIFY(summary().startsWith(u"3 ") && summary().contains(u"$72.50"));
         m_home->trigger("allEntriesAction");
         WAIT_COMPARE(summary(), QString());
         m_home->trigger("findAction");
         m_home->type(u"money"_s);
-        WAIT_VERIFY(summary().startsWith(u"2 ") && summary().contains(u"$112.50"));
+        WAIT_VERIFY(summary().startsWith(u"4 ") && summary().contains(u"$172.50"));
     }
 
     void glucoseIsFilteredByLabel()

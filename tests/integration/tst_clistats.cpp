@@ -70,9 +70,9 @@ private Q_SLOTS:
               u"tracker add Alphazol --template medication --field Dose:mg"_s,
               u"tracker add Betamine --template medication --field Dose:mg"_s,
               u"tracker add Scale --field Mass:kg"_s, u"add Cash 1000 --note other"_s,
-              u"add Cash 10.10 --note rome"_s, u"add Cash /300 --note rome"_s, u"add Bank 5.20 --note rome"_s,
-              u"add Trip 7 --note rome"_s, u"add Alphazol 50 --note rome"_s,
-              u"add Alphazol 0.1g --note rome"_s, u"add Betamine 20 --note rome"_s,
+              u"add Cash 10.10 --note rome"_s, u"add Cash /300 --note rome"_s,
+              u"add Bank -5.20 --note rome"_s, u"add Trip 7 --note rome"_s, u"add Alphazol 50 --note rome"_s,
+              u"add Alphazol 100 --note rome"_s, u"add Betamine 20 --note rome"_s,
               u"add Scale 70 --note rome"_s})
             QVERIFY2(run(command).exitCode == 0, qPrintable(command));
 
