@@ -167,8 +167,15 @@ static Result<QString> readNoteFile(const QString &path)
     QFile file(path);
     if (!(path == u"-" ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
         return Error{ErrorKind::InvalidArgument, u"cannot read '%1': %2"_s.arg(path, file.errorString())};
-    const QByteArray bytes = file.read(maxBytes);
-    if (bytes.size() == maxBytes)
+    // A pipe delivers its text in parts.
+    QByteArray bytes;
+    while (bytes.size() < maxBytes) {
+        const QByteArray part = file.read(maxBytes);
+        if (part.isEmpty())
+            break;
+        bytes += part;
+    }
+    if (bytes.size() >= maxBytes)
         return Error{ErrorKind::InvalidText,
                      u"the text has more than %1 characters"_s.arg(maximumJournalCodePoints)};
     if (!bytes.isValidUtf8())

@@ -48,6 +48,15 @@ private Q_SLOTS:
         QCOMPARE(notesOn(client()), QStringList{u"😀"_s.repeated(limit)});
     }
 
+    void readsSlowPipeToItsEnd()
+    {
+        m_system->client.setCliWrapper(
+            {u"sh"_s, u"-c"_s, u"(echo One; sleep 2; echo Two) | \"$0\" \"$@\""_s});
+        QCOMPARE(add(u"Journal"_s, {}).exitCode, 0);
+        m_system->client.setCliWrapper({});
+        QCOMPARE(notesOn(client()), QStringList{u"One\nTwo"_s});
+    }
+
     void emptyInputErasesNothing()
     {
         const QString id = add(u"Journal"_s, u"One\nTwo"_s).confirmedId();
