@@ -3,6 +3,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/platform/platform.h"
 #include "models/export/exporter.h"
+#include "models/subjects/subject.h"
 #include "sync/internal/text.h"
 
 #include <QJsonArray>
@@ -36,7 +37,8 @@ ErrorKind reportErrorKind(ExitCode exitCode)
     }
 }
 
-/// Returns the trackers that \p names select, or else all trackers that have entries and are not archived.
+/// Returns the trackers that \p names select, or else all drugs and all trackers with entries, unless they
+/// are archived.
 Result<QList<RecordId>> reportTrackerIds(const TrackerList &trackers, const QStringList &names)
 {
     QList<RecordId> ids;
@@ -46,7 +48,8 @@ Result<QList<RecordId>> reportTrackerIds(const TrackerList &trackers, const QStr
             ids += tracker.id;
     }
     for (const Tracker &tracker : trackers.listed()) {
-        if (names.isEmpty() && tracker.stored.latestEntryAt && !tracker.isArchived())
+        const bool isDrug = traitsOf(tracker).hasPortions && !tracker.isSetupPending;
+        if (names.isEmpty() && (tracker.stored.latestEntryAt || isDrug) && !tracker.isArchived())
             ids += tracker.id;
     }
     if (ids.isEmpty())

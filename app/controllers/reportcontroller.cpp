@@ -3,6 +3,7 @@
 #include "app/jobs/reportloader.h"
 #include "models/export/exporter.h"
 #include "models/store/entryqueries.h"
+#include "models/subjects/subject.h"
 #include "ui/pages/entrypage.h"
 #include "ui/report/reportdialog.h"
 
@@ -41,7 +42,9 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
             return tracker.id == comparison->first.trackerId || tracker.id == comparison->second.trackerId;
         if (trackerId)
             return tracker.id == *trackerId;
-        return tracker.stored.latestEntryAt && !tracker.isArchived();
+        const bool isDrug =
+            traitsOf(tracker).hasPortions && !tracker.isSetupPending; // Its schedule suffices.
+        return (tracker.stored.latestEntryAt || isDrug) && !tracker.isArchived();
     };
     for (const Tracker &tracker : listed) {
         if (isSelected(tracker))

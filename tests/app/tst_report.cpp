@@ -212,6 +212,18 @@ private Q_SLOTS:
         QVERIFY(!textOf(3).contains(u"12:30"));
     }
 
+    void selectsDrugWithoutEntries()
+    {
+        const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
+        const RecordId drug = addTracker("Statin", "medication");
+        run({"dose schedule Statin --dose 20mg --times 22:00 --from 2026-03-02"});
+        m_application->workspace().reports().openDialog({}, {m_march});
+        const QPointer dialog = WindowDriver(*m_application).dialog<ReportDialog>();
+        QVERIFY(dialog->request().trackerIds.contains(drug));
+        dialog->reject();
+        WAIT_VERIFY(!dialog);
+    }
+
     void gridKeepsEveryReading()
     {
         const auto cleanup = qScopeGuard([this] { deleteAddedTrackers(); });
