@@ -121,6 +121,8 @@ private Q_SLOTS:
         row("an unusual dose is a question", R"x(
             A: dose schedule Pill --dose 50mg
             A: add Pill 500 => 500 mg is not the usual dose, 50 mg
+            A: add Pill => This dose is already recorded
+            today is 2026-02-02 11:00
             A: add Pill 25 => ^Recorded)x");
         row("an interval and a pause leave no reminder for Daybook 3.0", R"x(
             A: dose schedule Pill --times 08:00 --days mon,thu

@@ -220,6 +220,7 @@ QList<DueItemList::Row> DueItemList::doseRows(const Tracker &tracker)
                        {"twoDosesButton", tr("Two Doses"),
                         doseHandler({DoseCommand::Confirm, tracker.id, {}, duplicate->at})}};
         rows.append({tracker, text, buttons, duplicate ? duplicate->id.toString() : u"stock"_s});
+        rows.last().isEnabled = !m_state.awaitsFirstSync();
     }
     return rows;
 }

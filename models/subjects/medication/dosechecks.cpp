@@ -23,6 +23,17 @@ bool isUsualAmount(const Rational &amount, const Rational &usual, const QList<Do
     return lowest <= amount && amount <= highest;
 }
 
+/// Returns the last of the \p earlier doses if it precedes \p at so closely that a second key press is
+/// likely.
+std::optional<Dose> doseJustBefore(const EntryTime &at, const QList<Dose> &earlier)
+{
+    constexpr std::chrono::minutes maxGap(15);
+    if (earlier.isEmpty() || !at.time() || !earlier.last().at.time() ||
+        at.time()->instant - earlier.last().at.time()->instant > maxGap)
+        return {};
+    return earlier.last();
+}
+
 } // namespace
 
 Doses dosesAround(const Tracker &drug, const EntryTime &at, const AdjacentEntries &adjacent,
@@ -62,11 +73,14 @@ std::optional<UnusualValue> findUnusualDose(const Tracker &drug, const EntryFiel
                             .adjacentValue = *usual};
 
     const Doses before = isNew && when ? dosesAround(drug, entry.recordedAt, adjacent) : Doses();
-    const ScheduledDose *taken = when ? before.find(*when) : nullptr;
-    if (!taken || !taken->taken)
+    const ScheduledDose *scheduled = when ? before.find(*when) : nullptr;
+    std::optional<Dose> repeated = scheduled ? scheduled->taken : std::nullopt;
+    if (isNew && !repeated)
+        repeated = doseJustBefore(entry.recordedAt, dosesIn(drug, adjacent.earlier));
+    if (!repeated)
         return {};
     return UnusualValue{
-        .reason = UnusualValue::Reason::SamePortion, .field = field, .adjacentTime = taken->taken->at};
+        .reason = UnusualValue::Reason::SamePortion, .field = field, .adjacentTime = repeated->at};
 }
 
 } // namespace daybook

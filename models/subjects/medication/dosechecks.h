@@ -9,7 +9,7 @@ namespace daybook {
 Doses dosesAround(const Tracker &drug, const EntryTime &at, const AdjacentEntries &adjacent,
                   const QList<Entry> &added = {});
 
-/// Returns the question about \p entry if its amount is unusual, or if it \p isNew and its time is taken.
+/// Returns the question about \p entry if its amount is unusual, or if it \p isNew and may repeat a dose.
 std::optional<UnusualValue> findUnusualDose(const Tracker &drug, const EntryFields &entry,
                                             const AdjacentEntries &adjacent, bool isNew);
 
