@@ -225,7 +225,11 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                    computeStatistics(readings.source(), view, request.period,
                                      Calendar(AccountSettings::from(settingRecords)), now,
                                      request.bucketUnit));
-        TRY(subjectOf(computed.tracker).addStatistics(computed, readings.source()));
+        std::optional<ViewReadings> unfiltered; // The doses without the label would count as not recorded.
+        if (label && traitsOf(tracker).hasPortions)
+            unfiltered.emplace(m_reader, view, m_progress, std::nullopt);
+        TRY(subjectOf(computed.tracker)
+                .addStatistics(computed, (unfiltered ? *unfiltered : readings).source()));
         addIncomeOmissions(computed);
         computed.label = label;
         if (isCalculated && !Calculator(tracker, fieldKey).problem().isEmpty())

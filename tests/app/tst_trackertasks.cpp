@@ -809,6 +809,7 @@ private Q_SLOTS:
         m_home->answerQuestion(5, daysAgo(2).toString(u"M/d/yyyy") + u"\t5\n"_s);
         m_home.emplace(m_folder->filePath(u"home"_s));
         WAIT_COMPARE(m_home->window().state().dueReminders().size(), 1);
+        m_home->openTracker(u"Medication"_s);
         m_home->activate("reminderSkipButton");
         WAIT_COMPARE(m_home->figures({u"dosesTaken"_s}), u"0 of 3 taken"_s);
         WAIT_VERIFY(m_home->window().state().dueReminders().isEmpty());

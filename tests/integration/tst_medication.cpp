@@ -174,6 +174,12 @@ private Q_SLOTS:
             A: restore FOLDER/all.daybook --from-other-account
             sync
             AB: dose list New => 02-02 50 mg at 08:00.*02-04 100 mg at 08:00.*0 of 2 taken, 1 skipped, 1 not recorded$)x");
+        row("a label filter makes no dose open", R"x(
+            A: dose schedule Pill --times 08:00
+            today is 2026-02-04 07:00
+            A: add Pill --at "2026-02-02 08:00" --label Home
+            A: add Pill --at "2026-02-03 08:00"
+            A: stats Pill --label Home => 2 of 2 taken)x");
         row("stats has no empty parentheses", R"x(
             A: add Pill --at 2026-01-10
             A: stats Pill => ^(?!.*\(\)).*Last dose)x");

@@ -81,7 +81,7 @@ Stock Stock::of(const Tracker &drug, const StockCount &count, const QList<Dose> 
     }
     if (!upcoming.schedules.last().isAsNeeded() || (recentUse.sign() == 0 && stock.left.sign() > 0))
         return stock;
-    // A single day says little about the use of a drug that is taken as needed.
+    // The use of one day would overestimate that of a drug that is taken as needed.
     const Rational usedDays(std::max<qint64>(firstUse.daysTo(today) + 1, warningDays));
     const double days = stock.left.sign() == 0 ? 0 : (stock.left * usedDays / recentUse).toDouble();
     stock.isEstimate = true;
