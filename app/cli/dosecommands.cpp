@@ -259,8 +259,10 @@ void addDoseSetupCommands(Command dose)
                   "The times of day, such as 08:00,20:00");
     addDoseAnswer(schedule, scheduled, doseitem::days, "--days", "DAYS",
                   "daily, weekdays such as mon,thu, an interval such as 3d, as-needed or paused");
+    addDoseAnswer(schedule, scheduled, doseitem::stock, "--stock", "COUNT",
+                  "The number of tablets, if the dose has a new unit");
     const Option from = addDateOption(schedule, "--from", "The first day of the schedule", scheduled.from);
-    schedule.addFlag("--correct", "Replace the latest schedule, because it was wrong", scheduled.corrects)
+    schedule.addFlag("--correct", "Replace the current schedule, because it was wrong", scheduled.corrects)
         .excludes(from);
 
     const Command stock =

@@ -126,17 +126,6 @@ QJsonObject searchTotalsJson(const SearchTotals &totals)
     return {{"count"_L1, totals.count}, {"sums"_L1, sums}};
 }
 
-void printSearchTotals(Console &console, const SearchTotals &totals, bool isPlain)
-{
-    if (console.isJson() || totals.count == 0)
-        return;
-    const QString line = toSingleLine(totals.texts(QLocale::c()).join("; "_L1)) + u'\n';
-    if (isPlain) // Each line of the output is an entry.
-        console.printDiagnostic(line);
-    else
-        console.print(line);
-}
-
 /// Lists the recently deleted entries that match \p filter, latest deletion first.
 Result<ExitCode> listDeletedEntries(Console &console, const EntryStore &store, const TrackerList &trackers,
                                     const EntryFilter &filter, const ListArguments &arguments)
@@ -204,10 +193,12 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         console.print((followsTable ? u"\n"_s : QString()) + entryPageText(page, trackers, arguments));
     }
     QJsonObject json{{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}};
-    if (!filter.search.isEmpty()) {
+    // Each line of a plain list is an entry.
+    if (!filter.search.isEmpty() && (console.isJson() || !arguments.isPlain)) {
         TRY_ASSIGN(const SearchTotals totals, ReadingQuery(*store).searchTotals(filter));
         json["matches"_L1] = searchTotalsJson(totals);
-        printSearchTotals(console, totals, arguments.isPlain);
+        if (!console.isJson() && totals.count > 0)
+            console.print(toSingleLine(totals.texts(QLocale::c()).join("; "_L1)) + u'\n');
     }
     console.printResult(json, {});
     if (filter.trackerId && console.canAsk())

@@ -289,15 +289,22 @@ Result<bool> EntryStore::shareSystemSettings()
 
 Result<bool> EntryStore::storeImpliedSettings(const TrackerList &recent)
 {
-    const auto changesOf = [this](const TrackerList &list) -> Result<QList<RecordChange>> {
+    const auto timesOf = [](const Tracker &tracker) {
+        const Reminder reminder = tracker.reminder.value_or(Reminder());
+        return std::pair(reminder.times, reminder.days);
+    };
+    const auto changesOf = [&](const TrackerList &list) -> Result<QList<RecordChange>> {
         QList<RecordChange> changes;
-        for (Tracker tracker : list.listed()) {
-            if (!tracker.stored.record || !traitsOf(tracker).hasPortions)
+        for (const Tracker &before : list.listed()) {
+            if (!before.stored.record || !traitsOf(before).hasPortions)
                 continue;
+            Tracker tracker = before;
             TRY_ASSIGN(const QDate day, today());
             subjectOf(tracker).dateSettings(tracker, day);
-            // The record of the tracker stays as it is, so that it cannot conflict with the edit of a user.
-            changes += settingChanges(tracker, {});
+            // The record of the tracker could conflict with the edit of a user, so it changes only if needed.
+            const bool isOutdated =
+                timesOf(tracker) != timesOf(before) || tracker.defaultValue != before.defaultValue;
+            changes += isOutdated ? trackerChanges(tracker) : settingChanges(tracker, {});
         }
         return changes;
     };

@@ -821,10 +821,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>아직 오지 않은 시각입니다. 복용한 뒤에 기록하세요.</translation>
     </message>
     <message>
-        <source>Recorded the dose for %1.</source>
-        <translation>%1 복용을 기록했습니다.</translation>
-    </message>
-    <message>
         <source>No dose of %1 is recorded near that time.</source>
         <translation>그 시각 근처에 %1 복용 기록이 없습니다.</translation>
     </message>
@@ -835,6 +831,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The dose of %1 counts as an extra dose.</source>
         <translation>%1 복용을 추가 복용으로 계산합니다.</translation>
+    </message>
+    <message>
+        <source>Recorded the dose for %1 (taken %2).</source>
+        <translation>%1 복용을 기록했습니다(복용 시각: %2).</translation>
     </message>
 </context>
 <context>
@@ -942,10 +942,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>복용량</translation>
     </message>
     <message>
-        <source>Since</source>
-        <translation>시작일</translation>
-    </message>
-    <message>
         <source>Today</source>
         <translation>오늘</translation>
     </message>
@@ -1008,6 +1004,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Enter the strength in the unit of the dose, %1.</source>
         <translation>함량을 복용량의 단위(%1)로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Starting on</source>
+        <translation>시작일</translation>
+    </message>
+    <message>
+        <source>The dose has another unit now. Enter the tablets in stock again, or - to stop counting.</source>
+        <translation>복용량의 단위가 바뀌었습니다. 남은 약 개수를 다시 입력하거나, 그만 세려면 -를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -3028,6 +3032,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The stock is running low: %1 (%2).</source>
         <translation>약이 얼마 남지 않았습니다: %1(%2).</translation>
+    </message>
+    <message>
+        <source>Planned change</source>
+        <translation>예정된 변경</translation>
     </message>
 </context>
 <context>
@@ -8115,6 +8123,14 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>&amp;Note</source>
         <translation>메모(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Discard the changes to the note?</source>
+        <translation>메모의 변경 사항을 폐기할까요?</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>변경 사항 폐기(&amp;D)</translation>
     </message>
 </context>
 <context>

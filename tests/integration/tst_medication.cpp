@@ -75,8 +75,57 @@ private Q_SLOTS:
             A: add Pill
             A: dose schedule Pill --times 21:00
             today is 2026-02-03 21:00
-            A: dose list Pill => 2026-02-02 08:00 Not recorded
-            A: today => An extra dose is recorded for today, 07:55)x");
+            A: dose list Pill => 2026-02-02 08:00 Not recorded 2026-02-03 08:00 ✓ 07:55 1 of 2
+            A: today => Nothing is due)x");
+        row("a change keeps the doses that are settled on its day", R"x(
+            A: dose schedule Pill --dose 50mg --times 22:00
+            today is 2026-02-03 22:30
+            A: add Pill --at 22:00
+            A: dose schedule Pill --times 08:00
+            A: today => Nothing is due
+            today is 2026-02-04 08:10
+            A: today => 1 item is due
+            A: add Pill
+            today is 2026-02-04 12:00
+            A: dose schedule Pill --times 09:00,21:00
+            today is 2026-02-04 21:00
+            A: today => 1 item is due.*today, 21:00
+            A: add Pill
+            today is 2026-02-05 10:00
+            A: dose skip Pill 09:00
+            A: dose schedule Pill --days paused
+            sync
+            AB: dose list Pill => 02-03 22:00 ✓ 22:00 2026-02-04 08:00 ✓ 08:10 2026-02-04 21:00 ✓ 21:00 2026-02-05 09:00 Skipped 3 of 5 taken, 1 skipped, 1 not recorded$)x");
+        row("a planned change waits for its day", R"x(
+            A: dose schedule Pill --dose 40mg --times 08:00,20:00
+            A: dose schedule Pill --dose 20mg --times 08:00 --from 2026-02-15
+            A: tracker list => default=40 reminder=08:00 \[
+            A: stats Pill => Planned change .*15.* \(20 mg at 08:00
+            today is 2026-02-04 06:00
+            A: dose schedule Pill --days paused => 2026-02-04 Paused
+            A: dose schedule Pill --days daily --from 2026-02-06 => 02-06 40 mg at 08:00, 20:00 .* 2026-02-15 20 mg at 08:00 ·
+            today is 2026-02-07 06:00
+            sync
+            B: tracker edit Pill --reminder 09:00
+            B: dose schedule Pill => 02-07 40 mg at 09:00 .* 2026-02-15 20 mg
+            sync
+            today is 2026-02-15 06:00
+            sync
+            AB: tracker list => default=20 reminder=08:00
+            A: dose schedule Pill --dose 10mg --from 2026-02-20
+            A: dose schedule Pill --from 2026-02-20 => 20 mg at 08:00 · Every day$)x");
+        row("doses that are days apart are no duplicates", R"x(
+            A: dose schedule Pill --times 09:00 --days mon
+            today is 2026-02-08 19:00
+            A: add Pill --at "2026-02-02 09:00"
+            A: add Pill
+            today is 2026-02-09 09:00
+            A: today => ^(?!.*one dose or two).*An extra dose is recorded for yesterday, 19:00)x");
+        row("a new unit needs a new count", R"x(
+            A: dose schedule Pill --dose 50mg --times 08:00
+            A: dose stock Pill 30
+            A exits 2: dose schedule Pill --dose "2 tablets" => Enter the tablets in stock again
+            A: dose schedule Pill --dose "2 tablets" --stock 30 => 30 tablets, 15 days left)x");
         row("days before the first schedule have no open doses", R"x(
             A: add Pill --at "2026-01-25 08:00"
             A: dose schedule Pill --times 08:00
@@ -121,6 +170,7 @@ private Q_SLOTS:
         row("an unusual dose is a question", R"x(
             A: dose schedule Pill --dose 50mg
             A: add Pill 500 => 500 mg is not the usual dose, 50 mg
+            A: add Pill -- -50 => is an unlikely value
             A: add Pill => This dose is already recorded
             today is 2026-02-02 11:00
             A: add Pill 25 => ^Recorded)x");
@@ -183,6 +233,24 @@ private Q_SLOTS:
         row("stats has no empty parentheses", R"x(
             A: add Pill --at 2026-01-10
             A: stats Pill => ^(?!.*\(\)).*Last dose)x");
+    }
+
+    void remindsOfDayThatTripRepeats()
+    {
+        ScriptRunner runner;
+        runner.device(u'A').setEnvironment(QStringLiteral("TZ"), QStringLiteral("America/Los_Angeles"));
+        const QDateTime evening =
+            QDateTime::fromString(QStringLiteral("2026-02-02T20:05:00-08:00"), Qt::ISODate);
+        runner.device(u'A').setClockOffset(
+            std::chrono::seconds(QDateTime::currentDateTime().secsTo(evening)));
+        const QByteArray failure = runner.run(QStringLiteral(R"x(
+            A: tracker add Pill --template medication
+            A: dose schedule Pill --times 20:00
+            A: add Pill --at 2026-02-02T20:00:00+09:00
+            A: today => 1 item is due
+            A: dose take Pill 20:00
+            A: today => ^(?!.*one dose or two).*Nothing is due)x"));
+        QVERIFY2(failure.isEmpty(), failure.constData());
     }
 
     void followsScript()

@@ -41,9 +41,9 @@ private Q_SLOTS:
         QCOMPARE(client.runCli({u"list"_s}).output.count(expected.toUtf8()), 2);
         QCOMPARE(client.runCli({u"list"_s, u"--plain"_s}).output.count(expected.toUtf8()), 2);
         QCOMPARE(client.runCli({u"today"_s}).output.count(expected.toUtf8()), 1);
-        QCOMPARE(
-            client.runCli({u"show"_s, entry["clientEntryId"_L1].toString()}).output.count(expected.toUtf8()),
-            2);
+        // The further lines of a note are indented, so that they cannot look like fields.
+        QByteArray details = client.runCli({u"show"_s, entry["clientEntryId"_L1].toString()}).output;
+        QCOMPARE(details.replace("\n      ", " ").count(expected.toUtf8()), 2);
         QVERIFY(client.runCli({u"show"_s, text}).errorOutput.contains(expected.toUtf8()));
     }
 

@@ -7,6 +7,7 @@
 #include "ui/editor/entryinputs.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/dialogsize.h"
+#include "ui/widgets/prompts.h"
 
 #include <QDialogButtonBox>
 #include <QEvent>
@@ -123,6 +124,16 @@ bool EntryEditDialog::hasUnsavedChanges() const
 {
     const auto recordedAt = m_time->recordedAt();
     return !recordedAt || *recordedAt != m_entry.fields.recordedAt || texts() != m_initialTexts;
+}
+
+void EntryEditDialog::reject()
+{
+    constexpr qsizetype maxDiscardedLength = 80;
+    const QString note = texts().value(u"note"_s);
+    if (note.size() <= maxDiscardedLength || note == m_initialTexts.value(u"note"_s))
+        return QDialog::reject();
+    openConfirmation(this, tr("Discard the changes to the note?"), {}, tr("&Discard"),
+                     [this] { QDialog::reject(); });
 }
 
 /// Makes room for a message and for the inputs of another tracker.

@@ -37,6 +37,7 @@ public:
     void setValueText(const QString &fieldKey, const QString &text);
     /// Emits saveRequested(), or shows an error or a question about the input.
     void save();
+    void reject() override; ///< Asks first if the user has changed a note of more than a line.
 
 Q_SIGNALS:
     void saveRequested(const daybook::CheckedEntry &edited);

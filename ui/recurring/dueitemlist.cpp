@@ -190,7 +190,10 @@ DueItemList::Row DueItemList::reminderRow(const DueReminder &reminder, QDate tod
              {"reminderLaterButton", tr("Later"), [this, reminder] { Q_EMIT reminderPostponed(reminder); }},
              {"reminderSkipButton", tr("Skip"), [this, reminder] { Q_EMIT reminderSkipped(reminder); }}}};
     const DoseTime when{reminder.time.day, reminder.time.time};
-    if (traitsOf(tracker).hasPortions)
+    // After a trip, a time can be due again. Skipping it must keep its earlier dose.
+    const auto state = medicationStateOf(m_state.summaries().value(tracker.id));
+    const ScheduledDose *dose = state ? state->doses.find(when) : nullptr;
+    if (traitsOf(tracker).hasPortions && !(dose && dose->taken))
         row.buttons.last().handler = doseHandler({DoseCommand::Skip, tracker.id, when});
     if (reminder.extraEntry) {
         row.buttons.first().text = tr("Taken Now");

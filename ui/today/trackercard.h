@@ -44,7 +44,10 @@ public:
     void focusInput(); ///< Focuses the input for the values.
     /// Returns true if the input may get the focus without a user action, because no single key records an
     /// entry.
-    bool isSafeToFocus() const { return !isRating() && !isRecordedByOneKey(m_tracker); }
+    bool isSafeToFocus() const
+    {
+        return (!isRating() || traitsOf(m_tracker).isMainlyNote) && !isRecordedByOneKey(m_tracker);
+    }
 
 Q_SIGNALS:
     /// Emitted for valid input. The time of \p fields is not set.

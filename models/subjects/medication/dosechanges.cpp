@@ -28,9 +28,8 @@ QString scheduleChangeText(const DoseSchedule *before, const DoseSchedule &after
     if (after.isPaused())
         return text;
     DoseSchedule withNewDose = *before;
-    withNewDose.from = after.from;
     withNewDose.dose = after.dose;
-    if (withNewDose == after && before->dose && after.dose)
+    if (withNewDose.repeats(after) && before->dose && after.dose)
         return u"%1 → %2"_s.arg(formatQuantity(field, *before->dose, locale),
                                 formatQuantity(field, *after.dose, locale));
     return u"%1 → %2"_s.arg(doseScheduleText(*before, field, locale), text);

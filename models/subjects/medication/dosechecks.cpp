@@ -51,9 +51,11 @@ std::optional<UnusualValue> findUnusualDose(const Tracker &drug, const EntryFiel
 {
     constexpr qsizetype maxComparedDoses = 10;
     const QList<Dose> own = dosesIn(drug, {{{}, entry}});
+    const TrackerField field = drug.visibleFields().constFirst();
+    if (const auto value = entry.value(field.key); value && value->number < Decimal())
+        return UnusualValue{.reason = UnusualValue::Reason::Implausible, .field = field, .value = *value};
     if (own.isEmpty())
         return {};
-    const TrackerField field = drug.visibleFields().constFirst();
     const Doses after = dosesAround(drug, entry.recordedAt, adjacent, {{{}, entry}});
     const ScheduledDose *settled = after.settledBy(entry.recordedAt);
     const OtherDose *other = after.other(entry.recordedAt);

@@ -28,46 +28,48 @@ int marginOf(const QList<DoseSchedule> &schedules)
     return std::ranges::max(schedules, {}, &DoseSchedule::maxGapDays).maxGapDays() + 1;
 }
 
+Instant clockOnDay(QDate day, QTime time, int dayStartHour)
+{
+    return clockTimeOf(day.addDays(time.hour() < dayStartHour ? 1 : 0),
+                       Milliseconds(time.msecsSinceStartOfDay()));
+}
+
 QList<ScheduledDose> scheduledTimes(const QList<DoseSchedule> &schedules, const DateRange &days,
                                     int dayStartHour)
 {
     QList<ScheduledDose> doses;
-    const auto endLastDose = [&doses](Instant end) {
-        if (!doses.isEmpty())
-            doses.last().end = std::min(doses.last().end, end);
-    };
     for (QDate day = days.from; day <= days.to; day = day.addDays(1)) {
         const DoseSchedule *schedule = settingOn(schedules, day);
-        if (schedule && !schedule->hasTimes() && !doses.isEmpty())
-            endLastDose(
-                std::max<Instant>(clockTimeOf(day, 1h * dayStartHour), doses.last().at + maxDoseLead));
         if (!schedule || !schedule->hasTimesOn(day))
             continue;
         QList<QTime> times = schedule->times;
         std::ranges::rotate(times, std::ranges::lower_bound(times, QTime(dayStartHour, 0)));
-        for (const QTime time : std::as_const(times)) {
-            const Instant at = clockTimeOf(day.addDays(time.hour() < dayStartHour ? 1 : 0),
-                                           Milliseconds(time.msecsSinceStartOfDay()));
-            endLastDose(at);
-            doses.append({{day, time}, at, Instant::max(), schedule->dose});
-        }
+        for (const QTime time : std::as_const(times))
+            doses.append({{day, time}, clockOnDay(day, time, dayStartHour), Instant::max(), schedule->dose});
     }
     return doses;
 }
 
-/// If a change has postponed the next time, ends the dose before it where the previous schedule would have
-/// ended it. Otherwise a dose for the dropped time would settle an earlier day.
-void endDosesBeforeChanges(QList<ScheduledDose> &doses, const QList<DoseSchedule> &schedules,
-                           int dayStartHour)
+/// Ends each of \p doses at the next one, or at a pause. If a change has postponed the next time, a dose ends
+/// where its own schedule would have ended it. Otherwise a dose for the dropped time would settle an earlier
+/// day.
+void setEnds(QList<ScheduledDose> &doses, const QList<DoseSchedule> &schedules, int dayStartHour)
 {
-    for (qsizetype i = 1; i < doses.size(); ++i) {
-        ScheduledDose &dose = doses[i - 1];
-        const DoseSchedule *schedule = settingOn(schedules, dose.when.day);
-        if (schedule == settingOn(schedules, doses[i].when.day))
+    for (qsizetype i = 0; i < doses.size(); ++i) {
+        ScheduledDose &dose = doses[i];
+        const bool isLast = i + 1 == doses.size();
+        dose.end = isLast ? Instant::max() : doses[i + 1].at;
+        const DoseSchedule *own = settingOn(schedules, dose.when.day);
+        const auto pause = std::find_if_not(own, schedules.constData() + schedules.size(),
+                                            std::mem_fn(&DoseSchedule::hasTimes));
+        if (pause != schedules.constData() + schedules.size())
+            dose.end = std::min(dose.end, std::max<Instant>(clockTimeOf(pause->from, 1h * dayStartHour),
+                                                            dose.at + maxDoseLead));
+        if (isLast || own == settingOn(schedules, doses[i + 1].when.day))
             continue;
         const QList<ScheduledDose> unchanged =
-            scheduledTimes({*schedule}, {dose.when.day.addDays(1), doses[i].when.day}, dayStartHour);
-        if (!unchanged.isEmpty() && unchanged.first().at < doses[i].at) {
+            scheduledTimes({*own}, {dose.when.day.addDays(1), doses[i + 1].when.day}, dayStartHour);
+        if (!unchanged.isEmpty() && unchanged.first().at < doses[i + 1].at) {
             const Instant dropped = unchanged.first().at;
             dose.end =
                 std::min(dose.end, dropped - std::min<Milliseconds>((dropped - dose.at) / 2, maxDoseLead));
@@ -92,7 +94,8 @@ ScheduledDose *nearestTime(QList<ScheduledDose> &doses, const EntryTime &recorde
     const auto next = std::ranges::upper_bound(doses, clock, {}, &ScheduledDose::at);
     ScheduledDose *earlier =
         next != doses.begin() && clock < std::prev(next)->end ? &*std::prev(next) : nullptr;
-    ScheduledDose *later = next != doses.end() && next->at - clock <= maxDoseLead ? &*next : nullptr;
+    const bool isEarly = next != doses.end() && next->at - clock <= maxDoseLead && clock >= next->opens;
+    ScheduledDose *later = isEarly ? &*next : nullptr;
     if (!earlier || !later)
         return earlier ? earlier : later;
     return later->at - clock < clock - earlier->at ? later : earlier;
@@ -121,30 +124,10 @@ QList<Dose> applyCorrections(const Tracker &drug, QList<ScheduledDose> &doses, Q
     return recorded;
 }
 
-} // namespace
-
-OffsetDateTime ScheduledDose::localTime() const
+/// Assigns the \p recorded doses to the scheduled times of \p doses, or adds them to its other doses.
+void settleTimes(Doses &doses, const Tracker &drug, const QList<Dose> &recorded, int dayStartHour)
 {
-    // Daylight saving time can skip the hour.
-    QList<OffsetDateTime> times;
-    for (Instant clock = at; times.isEmpty(); clock += 1h)
-        times = resolveLocalTime(OffsetDateTime{clock}.wallClock());
-    return times.first();
-}
-
-DateRange Doses::neededDays(const Tracker &drug, const DateRange &days, QDate today)
-{
-    // A dose can be one gap from its time, and another dose can precede it by as much.
-    const int margin = 2 * marginOf(doseSchedulesOf(drug, today));
-    return {days.from.addDays(-margin), days.to.addDays(margin)};
-}
-
-Doses Doses::assign(const Tracker &drug, const QList<Dose> &recorded, const DateRange &days, QDate today,
-                    int dayStartHour)
-{
-    Doses doses{.today = today, .schedules = doseSchedulesOf(drug, today)};
-    doses.scheduled = scheduledTimes(doses.schedules, neededDays(drug, days, today), dayStartHour);
-    endDosesBeforeChanges(doses.scheduled, doses.schedules, dayStartHour);
+    setEnds(doses.scheduled, doses.schedules, dayStartHour);
     QList<Dose> rest = applyCorrections(drug, doses.scheduled, recorded);
     QSet<QString> extras;
     for (const SubjectSetting &setting : drug.subjectSettings) {
@@ -171,6 +154,86 @@ Doses Doses::assign(const Tracker &drug, const QList<Dose> &recorded, const Date
             {dose, day, isExtra, nearest && isExtra ? std::optional(nearest->when) : std::nullopt});
     }
     std::ranges::stable_sort(doses.others, std::less(), [](const OtherDose &other) { return other.dose.at; });
+}
+
+/// Restores the times that were settled on the first day of the schedule \p index before the user changed it.
+/// They replace as many of its own times, so that no dose is asked for again.
+void keepSettledTimes(Doses &doses, qsizetype index, const Tracker &drug, QList<Dose> recorded,
+                      int dayStartHour)
+{
+    const DoseSchedule &changed = doses.schedules.at(index);
+    const QDate day = changed.from;
+    const Instant change = clockOnDay(day, changed.changedAt, dayStartHour);
+    const int margin = marginOf(doses.schedules);
+    recorded.removeIf([&](const Dose &dose) {
+        return dose.at.date() < day.addDays(-margin) ||
+               (dose.at.time() ? clockOf(dose.at) - 1s > change : dose.at.date() > day);
+    });
+    Doses before{.schedules = doses.schedules.first(index)};
+    before.scheduled =
+        scheduledTimes(before.schedules, {day.addDays(-2 * margin), day.addDays(margin)}, dayStartHour);
+    settleTimes(before, drug, recorded, dayStartHour);
+    const QList<ScheduledDose> previous = before.on({day, day}).scheduled;
+    QList<ScheduledDose> kept = previous;
+    while (!kept.isEmpty() && !kept.last().isSettled())
+        kept.removeLast();
+
+    qsizetype position = 0;
+    doses.scheduled.removeIf([&](const ScheduledDose &dose) {
+        if (dose.when.day != day || kept.isEmpty())
+            return false;
+        const bool isReplaced =
+            position++ < kept.size() && std::ranges::count(previous, dose.at, &ScheduledDose::at) == 0;
+        return isReplaced || dose.at <= kept.last().at;
+    });
+    auto next = std::ranges::lower_bound(doses.scheduled, day, {},
+                                         [](const ScheduledDose &dose) { return dose.when.day; });
+    const bool hasTaken = !kept.isEmpty() && kept.last().taken && kept.last().taken->at.time();
+    if (next != doses.scheduled.end())
+        next->opens = hasTaken ? clockOf(kept.last().taken->at) + 1ms : clockTimeOf(day, 1h * dayStartHour);
+    for (const ScheduledDose &dose : std::as_const(kept))
+        next = std::next(doses.scheduled.insert(next, {dose.when, dose.at, {}, dose.amount}));
+}
+
+} // namespace
+
+bool ScheduledDose::recursAfterTrip() const
+{
+    if (!taken || !taken->at.time())
+        return false;
+    const Instant takenAt = taken->at.time()->instant;
+    return clockOf(taken->at) > clockOf(withLocalOffset(takenAt)) + 1h &&
+           at - clockOf(taken->at) <= maxDoseLead && localTime().instant - takenAt > maxDoseLead;
+}
+
+OffsetDateTime ScheduledDose::localTime() const
+{
+    // Daylight saving time can skip the hour.
+    QList<OffsetDateTime> times;
+    for (Instant clock = at; times.isEmpty(); clock += 1h)
+        times = resolveLocalTime(OffsetDateTime{clock}.wallClock());
+    return times.first();
+}
+
+DateRange Doses::neededDays(const Tracker &drug, const DateRange &days, QDate today)
+{
+    // A dose can be one gap from its time, and another dose can precede it by as much.
+    const int margin = 2 * marginOf(doseSchedulesOf(drug, today));
+    return {days.from.addDays(-margin), days.to.addDays(margin)};
+}
+
+Doses Doses::assign(const Tracker &drug, const QList<Dose> &recorded, const DateRange &days, QDate today,
+                    int dayStartHour)
+{
+    Doses doses{.today = today, .schedules = doseSchedulesOf(drug, today)};
+    const DateRange needed = neededDays(drug, days, today);
+    doses.scheduled = scheduledTimes(doses.schedules, needed, dayStartHour);
+    for (qsizetype index = 1; index < doses.schedules.size(); ++index) {
+        const DoseSchedule &schedule = doses.schedules.at(index);
+        if (schedule.changedAt.isValid() && needed.contains(schedule.from))
+            keepSettledTimes(doses, index, drug, recorded, dayStartHour);
+    }
+    settleTimes(doses, drug, recorded, dayStartHour);
     return doses.on(days);
 }
 

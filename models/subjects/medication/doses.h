@@ -31,9 +31,12 @@ struct ScheduledDose
     Instant end = {}; ///< the clock time of the next dose, or of a pause; no later dose belongs to this one
     std::optional<Quantity> amount = {};
     std::optional<Dose> taken = {};
-    bool isSkipped = false; ///< false if the dose is `taken`
+    bool isSkipped = false;         ///< false if the dose is `taken`
+    Instant opens = Instant::min(); ///< no earlier dose belongs to this one, which a change has scheduled
 
     bool isSettled() const { return taken || isSkipped; }
+    /// Returns true if the dose was taken far to the east, and the device's clock reaches its time once more.
+    bool recursAfterTrip() const;
     OffsetDateTime localTime() const; ///< the instant at which the device's clock reaches `at`
 
     bool operator==(const ScheduledDose &) const = default;

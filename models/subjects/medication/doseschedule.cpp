@@ -24,6 +24,7 @@ SubjectSetting encodeSchedule(const DoseSchedule &schedule)
                       {u"days"_s, schedule.dayInterval > 1 ? u"%1d"_s.arg(schedule.dayInterval)
                                                            : schedule.days.toString()},
                       {u"firstDay"_s, schedule.firstDay.toString(Qt::ISODate)},
+                      {u"changedAt"_s, schedule.changedAt.toString(Qt::ISODate)},
                       {u"pause"_s, pauses.at(int(schedule.pause))}}};
 }
 
@@ -40,11 +41,8 @@ QList<DoseSchedule> storedSchedules(const Tracker &drug)
 /// Removes each schedule that only repeats the previous one.
 QList<DoseSchedule> withoutRepetitions(QList<DoseSchedule> schedules)
 {
-    const auto repeats = [](const DoseSchedule &earlier, DoseSchedule later) {
-        later.from = earlier.from;
-        return later == earlier;
-    };
-    schedules.erase(std::unique(schedules.begin(), schedules.end(), repeats), schedules.end());
+    schedules.erase(std::unique(schedules.begin(), schedules.end(), std::mem_fn(&DoseSchedule::repeats)),
+                    schedules.end());
     return schedules;
 }
 
@@ -57,25 +55,56 @@ QString markOfProperties(const Tracker &drug)
                              drug.defaultValue ? drug.defaultValue->toString() : QString());
 }
 
-/// Returns \p last with the changes that the properties of \p drug have had since Tracker::reminderMark.
-DoseSchedule withEditedProperties(DoseSchedule last, const Tracker &drug, const QString &mark, QDate today)
+/// Returns \p current with the changes that the properties of \p drug have had since \p mark.
+DoseSchedule withEditedProperties(const DoseSchedule &current, const Tracker &drug, const QString &mark,
+                                  QDate today)
 {
-    const QString current = markOfProperties(drug);
-    const QDate previousStart = std::exchange(last.from, today);
-    if (mark.isEmpty() || mark.section(u'|', 1) != current.section(u'|', 1))
-        last.dose = drug.defaultValue;
-    if (mark.section(u'|', 0, 0) == current.section(u'|', 0, 0))
-        return last;
+    const QString properties = markOfProperties(drug);
+    DoseSchedule edited = current;
+    edited.from = today;
+    edited.changedAt = {};
+    if (mark.isEmpty() || mark.section(u'|', 1) != properties.section(u'|', 1))
+        edited.dose = drug.defaultValue;
+    if (mark.section(u'|', 0, 0) == properties.section(u'|', 0, 0))
+        return edited;
     const Reminder reminder = drug.reminder.value_or(Reminder());
-    const bool hasNewTimes = reminder.times != last.times || reminder.days != last.days || !last.hasTimes();
-    if (hasNewTimes && reminder.from.isValid() && reminder.from >= previousStart)
-        last.from = reminder.from;
-    const auto pause = last.pause == DoseSchedule::Pause::Archived ? last.pause : DoseSchedule::Pause::None;
+    const bool hasNewTimes =
+        reminder.times != current.times || reminder.days != current.days || !current.hasTimes();
+    if (hasNewTimes && reminder.from.isValid() && reminder.from >= current.from)
+        edited.from = reminder.from;
     return {
-        .from = last.from, .dose = last.dose, .times = reminder.times, .days = reminder.days, .pause = pause};
+        .from = edited.from,
+        .dose = edited.dose,
+        .times = reminder.times,
+        .days = reminder.days,
+        .pause = current.pause == DoseSchedule::Pause::Archived ? current.pause : DoseSchedule::Pause::None,
+        .changedAt = hasNewTimes && current.hasTimes() ? QTime(23, 59, 59) : QTime()}; // The time is unknown.
+}
+
+/// Returns the reminder for Daybook 3.0, which knows neither intervals nor planned changes. It has only the
+/// times and the days that apply from \p today in all \p schedules.
+std::optional<Reminder> lastingReminder(const QList<DoseSchedule> &schedules, QDate today)
+{
+    const DoseSchedule &current = doseScheduleOn(schedules, today);
+    Reminder reminder{current.times, current.days, current.from};
+    for (const DoseSchedule &schedule : schedules.mid(&current - schedules.constData())) {
+        reminder.times.removeIf([&schedule](QTime time) { return !schedule.times.contains(time); });
+        reminder.days.weekdays &= schedule.days.weekdays;
+        if (!schedule.hasTimes() || schedule.firstDay.isValid() ||
+            schedule.days.dayOfMonth != reminder.days.dayOfMonth)
+            return {};
+    }
+    return reminder.times.isEmpty() || reminder.days.weekdays == 0 ? std::nullopt : std::optional(reminder);
 }
 
 } // namespace
+
+bool DoseSchedule::repeats(DoseSchedule other) const
+{
+    other.from = from;
+    other.changedAt = changedAt;
+    return other == *this;
+}
 
 bool DoseSchedule::hasTimesOn(QDate day) const
 {
@@ -131,6 +160,7 @@ std::optional<DoseSchedule> DoseSchedule::decode(const SubjectSetting &setting)
     if (const QDate first = QDate::fromString(value.get<QString>(u"firstDay"_s), Qt::ISODate);
         first.isValid())
         schedule.firstDay = first;
+    schedule.changedAt = QTime::fromString(value.get<QString>(u"changedAt"_s), Qt::ISODate);
     if (const auto pause = value.get<QString>(u"pause"_s); !pause.isEmpty())
         schedule.pause = pause == u"archived" ? Pause::Archived : Pause::ByUser;
     return schedule;
@@ -142,24 +172,51 @@ QList<DoseSchedule> doseSchedulesOf(const Tracker &drug, QDate today)
     if (schedules.isEmpty()) {
         schedules += withEditedProperties({}, drug, {}, drug.reminder ? today : QDate());
     } else if (drug.reminderMark != markOfProperties(drug)) {
-        const DoseSchedule edited = withEditedProperties(schedules.last(), drug, drug.reminderMark, today);
-        if (withoutRepetitions({schedules.last(), edited}).size() > 1) {
-            schedules.removeIf([&edited](const DoseSchedule &other) { return other.from >= edited.from; });
-            schedules += edited;
-        }
+        const DoseSchedule current = doseScheduleOn(schedules, today);
+        if (const DoseSchedule edited = withEditedProperties(current, drug, drug.reminderMark, today);
+            !edited.repeats(current))
+            addDoseSchedule(schedules, current, edited);
     }
 
-    DoseSchedule next = schedules.last();
-    const bool isArchivePause = next.pause == DoseSchedule::Pause::Archived;
-    if (drug.isArchived() ? next.hasTimes() : isArchivePause && drug.isActive()) {
-        next.from = std::max(next.from, drug.isArchived() ? today.addDays(1) : today);
+    const QDate day = drug.isArchived() ? today.addDays(1) : today;
+    for (DoseSchedule &schedule : schedules) { // The drug was restored on the day on which it was archived.
+        if (schedule.from > day && schedule.pause == DoseSchedule::Pause::Archived && drug.isActive())
+            schedule.pause = DoseSchedule::Pause::None;
+    }
+    const DoseSchedule current = doseScheduleOn(schedules, day);
+    if (drug.isArchived() ? current.hasTimes()
+                          : current.pause == DoseSchedule::Pause::Archived && drug.isActive()) {
+        DoseSchedule next = current;
+        next.from = std::max(current.from, day);
+        next.changedAt = {};
         next.pause = drug.isArchived() ? DoseSchedule::Pause::Archived : DoseSchedule::Pause::None;
-        insertSetting(schedules, next);
+        addDoseSchedule(schedules, current, next);
     }
     return withoutRepetitions(schedules);
 }
 
-void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules)
+const DoseSchedule &doseScheduleOn(const QList<DoseSchedule> &schedules, QDate day)
+{
+    const DoseSchedule *schedule = settingOn(schedules, day);
+    return schedule ? *schedule : schedules.first();
+}
+
+void addDoseSchedule(QList<DoseSchedule> &schedules, const DoseSchedule &previous,
+                     const DoseSchedule &changed)
+{
+    insertSetting(schedules, changed);
+    const auto carryForward = [&](auto... members) {
+        auto later = std::ranges::upper_bound(schedules, changed.from, std::less(), &DoseSchedule::from);
+        for (; later != schedules.end() && (((*later).*members == previous.*members) && ...); ++later)
+            (((*later).*members = changed.*members), ...);
+    };
+    carryForward(&DoseSchedule::dose);
+    carryForward(&DoseSchedule::times);
+    carryForward(&DoseSchedule::days, &DoseSchedule::dayInterval, &DoseSchedule::firstDay);
+    carryForward(&DoseSchedule::pause);
+}
+
+void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules, QDate today)
 {
     const QList<DoseSchedule> distinct = withoutRepetitions(schedules);
     const DoseSchedule &last = distinct.last();
@@ -169,10 +226,8 @@ void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules)
     for (const DoseSchedule &schedule : last.from.isValid() ? distinct : QList<DoseSchedule>())
         drug.setSubjectSetting(encodeSchedule(schedule));
 
-    // Daybook 3.0 would remind of each day of an interval, so it gets only the schedules that it knows.
-    const bool isReminder = last.hasTimes() && last.firstDay.isNull();
-    drug.reminder = isReminder ? std::optional(Reminder{last.times, last.days, last.from}) : std::nullopt;
-    drug.defaultValue = last.dose;
+    drug.reminder = lastingReminder(distinct, today);
+    drug.defaultValue = doseOn(distinct, today);
     drug.reminderMark = last.from.isValid() ? markOfProperties(drug) : QString();
 }
 
@@ -180,13 +235,12 @@ void dateDoseSchedules(Tracker &drug, QDate today)
 {
     // If only the mark has arrived from another device, the settings will follow.
     if (drug.reminderMark != markOfProperties(drug) || !storedSchedules(drug).isEmpty())
-        setDoseSchedules(drug, doseSchedulesOf(drug, today));
+        setDoseSchedules(drug, doseSchedulesOf(drug, today), today);
 }
 
 std::optional<Quantity> doseOn(const QList<DoseSchedule> &schedules, QDate day)
 {
-    const DoseSchedule *schedule = settingOn(schedules, day);
-    return (schedule ? *schedule : schedules.first()).dose;
+    return doseScheduleOn(schedules, day).dose;
 }
 
 } // namespace daybook

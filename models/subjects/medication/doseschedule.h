@@ -28,7 +28,11 @@ struct DoseSchedule
     int dayInterval = 1; ///< for every N days; then `days` has all weekdays
     QDate firstDay = {}; ///< the day from which an interval counts; null without an interval
     Pause pause = Pause::None;
+    /// The time at which the user made the change, if that was on the day `from`. The doses that were settled
+    /// by then keep the previous schedule.
+    QTime changedAt = {};
 
+    bool repeats(DoseSchedule other) const; ///< differs at most in its start
     bool isPaused() const { return pause != Pause::None; }
     bool isAsNeeded() const { return times.isEmpty() && !isPaused(); }
     bool hasTimes() const { return !times.isEmpty() && !isPaused(); }
@@ -52,8 +56,14 @@ struct DoseSchedule
 /// An edit of Tracker::reminder or Tracker::defaultValue, as Daybook 3.0 makes it, is a further schedule. So
 /// is the archiving of the drug. Such a schedule starts \p today unless its day is known.
 QList<DoseSchedule> doseSchedulesOf(const Tracker &drug, QDate today);
+/// Returns the element of \p schedules for \p day, or the first one for an earlier day.
+const DoseSchedule &doseScheduleOn(const QList<DoseSchedule> &schedules, QDate day);
+/// Adds \p changed, which continues \p previous, to \p schedules. Later schedules follow the change in the
+/// dose, the times, the days or the pause, unless they change that part themselves.
+void addDoseSchedule(QList<DoseSchedule> &schedules, const DoseSchedule &previous,
+                     const DoseSchedule &changed);
 /// Stores \p schedules in \p drug. Also derives its reminder and its default value, which Daybook 3.0 reads.
-void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules);
+void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules, QDate today);
 /// Stores the result of doseSchedulesOf(), so that its days no longer depend on \p today.
 void dateDoseSchedules(Tracker &drug, QDate today);
 

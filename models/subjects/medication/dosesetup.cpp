@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-/// Describes the last schedule and the stock as questions, and applies their answers.
+/// Describes the current schedule and the stock as questions, and applies their answers.
 class DoseSetup
 {
     Q_DECLARE_TR_FUNCTIONS(DoseSetup)
@@ -23,44 +23,44 @@ public:
 
     static QList<SetupQuestion> questions(const SetupEditor &setup)
     {
-        const DoseSchedule last = doseSchedulesOf(setup.original, setup.today).constLast();
+        const QList<DoseSchedule> schedules = doseSchedulesOf(setup.original, setup.today);
+        const DoseSchedule &current = doseScheduleOn(schedules, setup.today);
         const auto quantityText = [&setup](const std::optional<Quantity> &value) {
             return value ? formatQuantity(setup.first, *value, setup.locale) : QString();
         };
         SetupQuestion times = setup.reminderQuestion({QTime(8, 0), QTime(20, 0)}, tr("Dose times"));
         times.apply = setSchedule;
-        times.answer = setup.timesText(last.times);
-        const QString start = setup.locale.toString(last.from, dateFormat(setup.locale));
+        times.answer = setup.timesText(current.times);
         QList<SetupQuestion> list{
             setup.nameQuestion(tr("Name of the drug")),
-            {doseitem::dose, setSchedule, tr("Dose"), quantityText(last.dose), u"50 mg"_s},
+            {doseitem::dose, setSchedule, tr("Dose"), quantityText(current.dose), u"50 mg"_s},
             times,
-            daysQuestion(setup, last),
-            {doseitem::from, setSchedule, tr("Since"), start, tr("Today")},
+            daysQuestion(setup, current),
+            {doseitem::from, setSchedule, tr("Starting on"), {}, tr("Today")},
             {doseitem::stock, setStock, tr("Tablets in stock now"), {}, tr("Optional")}};
         const std::optional<StockCount> count = stockCountOf(setup.original);
         if (count)
             list.last().example = tr("Count them, or type - to stop");
         if (hasTabletStrength(setup.original))
             list.append({doseitem::tablet, setStock, tr("One tablet has"),
-                         quantityText(count ? count->tablet : std::nullopt), quantityText(last.dose)});
+                         quantityText(count ? count->tablet : std::nullopt), quantityText(current.dose)});
         return list;
     }
 
 private:
-    static SetupQuestion daysQuestion(const SetupEditor &setup, const DoseSchedule &last)
+    static SetupQuestion daysQuestion(const SetupEditor &setup, const DoseSchedule &current)
     {
         // Most new drugs are taken every day. Without times, they are taken as needed.
-        const bool isNew = setup.original.isSetupPending && last.isAsNeeded();
+        const bool isNew = setup.original.isSetupPending && current.isAsNeeded();
         SetupQuestion question{.item = doseitem::days,
                                .apply = setSchedule,
                                .title = tr("How often"),
-                               .answer = isNew ? Schedule().toString() : last.daysName(),
+                               .answer = isNew ? Schedule().toString() : current.daysName(),
                                .otherSchedules = {{tr("Every few days"), u"%1d"_s},
                                                   {tr("As needed"), u"as-needed"_s},
                                                   {tr("Paused"), u"paused"_s}}};
-        if (last.hasTimes() && (last.days.isMonthly() || last.days.interval > 1))
-            question.otherSchedules.prepend({doseDaysText(last, setup.locale), last.daysName()});
+        if (current.hasTimes() && (current.days.isMonthly() || current.days.interval > 1))
+            question.otherSchedules.prepend({doseDaysText(current, setup.locale), current.daysName()});
         return question;
     }
 
@@ -71,6 +71,14 @@ private:
         const auto found = std::ranges::find(all, QString(item), &SetupQuestion::item);
         setup.select(found == all.end() ? SetupQuestion{item, nullptr, {}} : *found);
         return setup.answers.texts.value(item, setup.current.answer) != setup.current.answer;
+    }
+
+    /// Works like select(), but also returns true if the answer repeats that of today, which can differ from
+    /// that of another start.
+    static bool isAnswered(SetupEditor &setup, QLatin1StringView item)
+    {
+        return select(setup, item) ||
+               (setup.answers.texts.contains(item) && !setup.answers.texts.value(doseitem::from).isEmpty());
     }
 
     /// Reads an amount such as `50 mg` or `½`. Without a unit, it has that of the first field.
@@ -106,15 +114,15 @@ private:
     /// Applies the answers for the dose, the times and the days to \p schedule, which has its start.
     static Problem readSchedule(SetupEditor &setup, DoseSchedule &schedule)
     {
-        if (select(setup, doseitem::dose)) {
+        if (isAnswered(setup, doseitem::dose)) {
             if (const Problem problem = readAmount(setup, schedule.dose))
                 return problem;
             setup.field().unit = schedule.dose->unit;
         }
-        const bool hasNewTimes = select(setup, doseitem::times);
+        const bool hasNewTimes = isAnswered(setup, doseitem::times);
         if (const Problem problem = hasNewTimes ? setup.readTimes(schedule.times) : Problem())
             return problem;
-        if (!select(setup, doseitem::days)) {
+        if (!isAnswered(setup, doseitem::days)) {
             if (schedule.times.isEmpty() && !schedule.isPaused())
                 schedule.setDays(u"as-needed"_s);
             return {};
@@ -132,40 +140,53 @@ private:
     static Problem setSchedule(SetupEditor &setup)
     {
         QList<DoseSchedule> schedules = doseSchedulesOf(setup.original, setup.today);
-        const DoseSchedule last = schedules.constLast();
-        const bool isChanged =
-            select(setup, doseitem::dose) || select(setup, doseitem::times) || select(setup, doseitem::days);
+        const DoseSchedule current = doseScheduleOn(schedules, setup.today);
+        const bool isChanged = isAnswered(setup, doseitem::dose) || isAnswered(setup, doseitem::times) ||
+                               isAnswered(setup, doseitem::days);
         // The first schedule replaces that of the template, unless doses were recorded with it.
-        const bool isFirst = last.from.isNull() && !setup.original.stored.latestEntryAt;
-        QDate start = setup.today;
-        bool replacesLast = isFirst || !isChanged;
-        if (select(setup, doseitem::from) || setup.answers.texts.contains(doseitem::from)) {
+        const bool isFirst = schedules.constLast().from.isNull() && !setup.original.stored.latestEntryAt;
+        QDate start = std::max(setup.today, current.from);
+        bool isCorrection = isFirst;
+        const bool hasStart = select(setup, doseitem::from);
+        if (hasStart) {
             if (const Problem problem = readStart(setup, start))
                 return problem;
-        } else if (last.from.isValid()) {
-            const bool isPlanned = last.from > setup.today;
-            if (const Problem problem = setup.askAboutPast(last.from))
+            // A date alone moves the start of the current schedule. A later one cancels the plans from that
+            // day.
+            isCorrection = isFirst || (!isChanged && start <= std::max(setup.today, current.from));
+        } else if (current.from.isValid()) {
+            if (const Problem problem = setup.askAboutPast(current.from))
                 return problem;
-            replacesLast = isPlanned || setup.answers.corrections.value(doseitem::from, false);
-            start = replacesLast ? last.from : setup.today;
+            isCorrection = setup.answers.corrections.value(doseitem::from, false);
+            start = isCorrection ? current.from : start;
         }
 
-        // A change on an earlier day continues the schedule of that day.
-        const DoseSchedule *previous = replacesLast ? nullptr : settingOn(schedules, start);
-        DoseSchedule schedule = previous ? *previous : last;
-        if (!isChanged && schedule.firstDay.isValid())
-            schedule.firstDay = start;
+        const DoseSchedule previous = isCorrection || !isChanged ? current : doseScheduleOn(schedules, start);
+        DoseSchedule schedule = previous;
         schedule.from = start;
+        if (start == setup.today && !isFirst)
+            schedule.changedAt = withLocalOffset(setup.now).wallClock().time();
+        else if (start != previous.from)
+            schedule.changedAt = {};
+        if (isCorrection && hasStart && schedule.firstDay.isValid())
+            schedule.firstDay = start;
         if (const Problem problem = readSchedule(setup, schedule))
             return problem;
-        if (replacesLast)
-            schedules.removeIf(
-                [&](const DoseSchedule &other) { return other == last || other.from >= start; });
-        if (isFirst && schedule.isAsNeeded() && !select(setup, doseitem::from))
+        if (isFirst && schedule.isAsNeeded() && !hasStart)
             schedule.from = {};
-        insertSetting(schedules, schedule);
-        setDoseSchedules(setup.edited, schedules);
-        return {};
+        schedules.removeIf([&](const DoseSchedule &other) {
+            return isCorrection ? other.from >= std::min(start, current.from) && other.from <= current.from
+                                : !isChanged && other.from >= start;
+        });
+        addDoseSchedule(schedules, previous, schedule);
+        setDoseSchedules(setup.edited, schedules, setup.today);
+
+        const std::optional<StockCount> count = stockCountOf(setup.original);
+        if (!count || !count->fits(setup.first) || count->fits(setup.field()) ||
+            select(setup, doseitem::stock))
+            return {};
+        return setup.impossible(
+            tr("The dose has another unit now. Enter the tablets in stock again, or - to stop counting."));
     }
 
     static Problem setStock(SetupEditor &setup)
@@ -187,6 +208,7 @@ private:
             return setup.impossible(tr("Enter the number of tablets in stock."));
         }
 
+        count.unit = setup.field().unit;
         if (select(setup, doseitem::tablet) && !setup.text.isEmpty()) {
             if (const Problem problem = readAmount(setup, count.tablet))
                 return problem;

@@ -14,7 +14,7 @@ inline constexpr QLatin1StringView stock("stock");
 inline constexpr QLatin1StringView tablet("tablet");
 } // namespace doseitem
 
-/// Returns the questions for the name, the last schedule and the stock of a medication.
+/// Returns the questions for the name, the current schedule and the stock of a medication.
 QList<SetupQuestion> medicationQuestions(const SetupEditor &setup);
 
 } // namespace daybook

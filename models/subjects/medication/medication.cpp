@@ -65,7 +65,7 @@ Result<MedicationState> readMedicationState(ReadingSource &source, const Tracker
     });
     if (next != upcoming.scheduled.end())
         state.next = *next;
-    if (const auto count = stockCountOf(drug)) {
+    if (const auto count = stockCountOf(drug); count && count->fits(drug.visibleFields().constFirst())) {
         const QDate first =
             std::min(EntryTime(count->at).date().addDays(-1), today.addDays(-Stock::usageDays));
         TRY_ASSIGN(const QList<Dose> recorded, readDoses(source, drug, {first, {}}, maxDoses, false));
@@ -208,6 +208,12 @@ public:
             counts.scheduled() + counts.extra + counts.unscheduled > 0)
             figures.append({u"dosesTaken"_s, shortDayRange(doses.days, locale), takenText(counts, locale),
                             deviationText(counts)});
+        const auto planned =
+            std::ranges::upper_bound(doses.schedules, doses.today, std::less(), &DoseSchedule::from);
+        if (planned != doses.schedules.end() && doses.days.contains(doses.today))
+            figures.append({u"plannedSchedule"_s, tr("Planned change"),
+                            doseEntryText(planned->from, doses.today, locale),
+                            doseScheduleText(*planned, field, locale)});
         if (state.stock && doses.days.contains(doses.today))
             figures.append({u"stock"_s, tr("Stock"), tabletsText(*state.stock, field, locale),
                             daysLeftText(*state.stock), state.stock->isLow()});
@@ -261,7 +267,10 @@ public:
         if (next == doses.scheduled.begin() || (next != doses.scheduled.end() && next->taken))
             return {};
         const auto due = std::prev(next);
-        if (due->isSettled() || clock >= due->end)
+        const auto lastTime = summary.lastEntry ? summary.lastEntry->time() : std::nullopt;
+        const bool isDueAgain = due->recursAfterTrip() && lastTime &&
+                                due->localTime().instant - lastTime->instant > std::chrono::hours(12);
+        if ((due->isSettled() && !isDueAgain) || clock >= due->end)
             return {};
         DueReminder reminder{tracker.id, {due->when.day, due->when.time, due->at}, summary.lastEntry};
         // The extra dose is near the previous time, or precedes the first time after a pause or a start.
@@ -317,7 +326,13 @@ QList<DoseNotice> doseNoticesOf(const Tracker &tracker, const TrackerSummary &su
     const Doses &doses = state->doses;
     const auto duplicate = std::ranges::find_if(doses.others, [&doses](const OtherDose &other) {
         const ScheduledDose *nearest = other.nearest ? doses.find(*other.nearest) : nullptr;
-        return nearest && nearest->taken && !nearest->taken->isConfirmed && !other.dose.isConfirmed;
+        if (!nearest || !nearest->taken || nearest->taken->isConfirmed || other.dose.isConfirmed)
+            return false;
+        const EntryTime &first = nearest->taken->at;
+        const EntryTime &second = other.dose.at;
+        if (!first.time() || !second.time())
+            return first.date() == second.date();
+        return abs(first.time()->instant - second.time()->instant) < std::chrono::hours(12);
     });
     if (duplicate != doses.others.end())
         notices.append({duplicateDoseQuestion(doses, *duplicate, locale), duplicate->dose});

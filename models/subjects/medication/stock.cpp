@@ -12,7 +12,8 @@ std::optional<StockCount> StockCount::decode(const SubjectSetting &setting)
     if (!at || !at->time())
         return {};
     return StockCount{*at->time(), setting.value.get<Decimal>(u"tablets"_s),
-                      decodeQuantity(setting.value.value(u"tablet"_s))};
+                      decodeQuantity(setting.value.value(u"tablet"_s)),
+                      setting.value.get<QString>(u"unit"_s)};
 }
 
 std::optional<StockCount> stockCountOf(const Tracker &drug)
@@ -34,11 +35,13 @@ void setStockCount(Tracker &drug, const std::optional<StockCount> &count)
         return;
     // The instant is part of the key, so the counts of two offline devices do not conflict.
     const QString at = EntryTime(count->at).toString();
-    drug.setSubjectSetting(
-        {dosekind::stock,
-         EntryTime(count->at).date(),
-         at,
-         {{u"at"_s, at}, {u"tablets"_s, count->tablets}, {u"tablet"_s, encodeQuantity(count->tablet)}}});
+    drug.setSubjectSetting({dosekind::stock,
+                            EntryTime(count->at).date(),
+                            at,
+                            {{u"at"_s, at},
+                             {u"tablets"_s, count->tablets},
+                             {u"unit"_s, count->unit},
+                             {u"tablet"_s, encodeQuantity(count->tablet)}}});
 }
 
 bool hasTabletStrength(const Tracker &drug)

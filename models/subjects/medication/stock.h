@@ -10,6 +10,13 @@ struct StockCount
     OffsetDateTime at;
     Decimal tablets = {};
     std::optional<Quantity> tablet = {}; ///< the dose that one tablet gives; one display unit if empty
+    QString unit = {};                   ///< the display unit at the time of the count
+
+    /// Returns false if the doses of \p field have a unit that does not say how many tablets they take.
+    bool fits(const TrackerField &field) const
+    {
+        return tablet ? field.toDisplay(tablet).has_value() : field.unit == unit;
+    }
 
     /// Returns no value if \p setting is not a count.
     static std::optional<StockCount> decode(const SubjectSetting &setting);

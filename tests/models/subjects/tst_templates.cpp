@@ -354,24 +354,24 @@ private Q_SLOTS:
         row("medication", "one dose settles one time", R"(
             answer Drug;_;8:30 12:30
             now 03-01T12:30
-            add 03-01T11:19 1
+            add 03-01T10:19 1
             due => 03-01 12:30
             add 03-01T12:30 note
             due => 03-01 12:30
             add 03-01T12:25 1
             add 03-01T12:26 1
             due =>
-            doses => 01/08=01T11:19 01/12=01T12:25 01T12:26
+            doses => 01/08=01T10:19 01/12=01T12:25 01T12:26
             recent first => Today: 2 of 2, 1 extra)");
         row("medication", "new times do not judge earlier days", R"(
             answer Drug;_;12:00
             daily 03-01 03-02 1
             now 03-03T07:00
-            answer _;_;7:00, 19:00
+            answer _;_;7:00, 19:00;_;_!
             due => 03-03 07:00
             add 03-03 1
             due =>
-            doses => 03/07=03 01T12:00 02T12:00
+            doses => 01/12=01T12:00 02/12=02T12:00 03/07=03
             now 09-01T12:00
             month lastDose => Last dose: 3 Mar)");
         row("habit", "two checks of a day count once", R"(

@@ -20,6 +20,7 @@
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 
@@ -56,6 +57,20 @@ private Q_SLOTS:
     {
         m_saved.clear();
         m_editor.reset();
+    }
+
+    void asksBeforeDiscardingLongText()
+    {
+        m_editor->findChild<QPlainTextEdit *>()->appendPlainText(u"A new paragraph. "_s.repeated(10));
+        QTest::keyClick(m_editor.get(), Qt::Key_Escape);
+        QVERIFY(m_editor->isVisible() && m_editor->hasUnsavedChanges());
+        const auto *prompt = m_editor->findChild<QMessageBox *>();
+        QVERIFY(prompt);
+        for (const auto buttons = prompt->buttons(); QAbstractButton * button : buttons) {
+            if (button->text() == u"&Discard")
+                button->click();
+        }
+        WAIT_VERIFY(!m_editor->isVisible());
     }
 
     void savesUnchangedEntry()

@@ -149,7 +149,8 @@ private Q_SLOTS:
         for (int number = 0; number < 3; ++number) {
             Entry written = entry(number);
             written.fields.trackerId = journal.id;
-            written.fields.note = u"It rains. "_s.repeated(number == 1 ? 5000 : 200);
+            written.fields.note =
+                u"It rains. "_s.repeated(number == 1 ? 4999 : 200) + (number == 1 ? u"Dentist"_s : QString());
             putEntry(written);
         }
         m_model->setTrackers(listOf({journal}));
@@ -157,6 +158,9 @@ private Q_SLOTS:
         WAIT_VERIFY(!m_model->isLoading() && m_table->rowHeight(1) > 200);
         QVERIFY(m_table->rowHeight(1) < 2 * m_table->rowHeight(0));
         QVERIFY(m_model->index(1, Columns::Note).data().toString().size() <= 2001);
+
+        m_model->setFilter({.search = u"dentist"_s, .trackerId = journal.id}); // Only its passage remains.
+        WAIT_VERIFY(!m_model->isLoading() && m_model->rowCount() == 1 && m_table->rowHeight(0) < 150);
     }
 
     void showsJournalAsFeed()

@@ -40,7 +40,9 @@ QString journalText(const QModelIndex &index)
 {
     const QString note = index.data(Qt::AccessibleTextRole).toString();
     const QString excerpt = noteExcerpt(note);
-    if (excerpt == note)
+    // noteLayout() reduces a note to the passages of a search.
+    if (excerpt == note ||
+        searchExcerpt(note, index.data(EntryTableModel::SearchRole).toString(), 0, 0) != note)
         return note.trimmed();
     return excerpt.trimmed() + u'\n' + JournalDelegate::tr("(Double-click to read the whole entry.)");
 }

@@ -46,7 +46,8 @@ QString scheduleHistoryText(const Doses &doses, const DateRange &days, const Tra
     QStringList lines;
     for (qsizetype i = 0; i < doses.schedules.size(); ++i) {
         const DateRange range{doses.schedules[i].from, doses.schedules.value(i + 1).from.addDays(-1)};
-        if ((days.to.isValid() && range.from > days.to) || (range.to.isValid() && range.to < days.from))
+        const bool isAfter = days.to.isValid() && days.to < doses.today && range.from > days.to;
+        if (isAfter || (range.to.isValid() && range.to < days.from))
             continue;
         const QString text = doseScheduleText(doses.schedules[i], field, locale);
         if (range == DateRange()) {

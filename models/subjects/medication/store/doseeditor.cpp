@@ -81,7 +81,7 @@ Result<QString> DoseEditor::take(Tracker drug, const Doses &doses, const Schedul
                                  const EntryTime &at)
 {
     const QString when = doseTimeText(scheduled.when, doses.today, m_locale);
-    if (scheduled.taken)
+    if (scheduled.taken && !scheduled.recursAfterTrip())
         return doseError(tr("The dose for %1 is already recorded (%2).")
                              .arg(when, doseEntryText(scheduled.taken->at, doses.today, m_locale)));
     if (!scheduled.amount)
@@ -100,6 +100,10 @@ Result<QString> DoseEditor::take(Tracker drug, const Doses &doses, const Schedul
         field->unit = scheduled.amount->unit;
     TRY_ASSIGN(const CheckedEntry entry, checkEntry(draft, accepting));
     TRY(m_store.addEntry(entry));
+    const QString text =
+        tr("Recorded the dose for %1 (taken %2).").arg(when, doseEntryText(at, doses.today, m_locale));
+    if (scheduled.taken)
+        return text;
 
     // A stored assignment could conflict with that of another device, so store only a necessary one.
     clearScheduledDose(drug, scheduled.when);
@@ -108,7 +112,7 @@ Result<QString> DoseEditor::take(Tracker drug, const Doses &doses, const Schedul
         !settled->taken || settled->taken->at != at)
         assignDose(drug, at, scheduled.when);
     TRY(save(drug));
-    return tr("Recorded the dose for %1.").arg(when);
+    return text;
 }
 
 Result<QString> DoseEditor::assign(Tracker drug, const Doses &doses, const DoseCommand &command)
