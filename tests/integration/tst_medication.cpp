@@ -170,7 +170,7 @@ private Q_SLOTS:
         row("an unusual dose is a question", R"x(
             A: dose schedule Pill --dose 50mg
             A: add Pill 500 => 500 mg is not the usual dose, 50 mg
-            A: add Pill -- -50 => is an unlikely value
+            A: add Pill -50 => is an unlikely value
             A: add Pill => This dose is already recorded
             today is 2026-02-02 11:00
             A: add Pill 25 => ^Recorded)x");

@@ -167,7 +167,7 @@ void keepSettledTimes(Doses &doses, qsizetype index, const Tracker &drug, QList<
     const int margin = marginOf(doses.schedules);
     recorded.removeIf([&](const Dose &dose) {
         return dose.at.date() < day.addDays(-margin) ||
-               (dose.at.time() ? clockOf(dose.at) - 1s > change : dose.at.date() > day);
+               (dose.at.time() ? clockOf(dose.at) - 1s > change : dose.at.date() >= day);
     });
     Doses before{.schedules = doses.schedules.first(index)};
     before.scheduled =
