@@ -10,6 +10,7 @@
 #include "models/subjects/medication/dosetext.h"
 #include "models/subjects/medication/medication.h"
 #include "models/subjects/subject.h"
+#include "sync/internal/text.h"
 
 #include <QSettings>
 
