@@ -114,6 +114,17 @@ private Q_SLOTS:
             AB: tracker list => default=20 reminder=08:00
             A: dose schedule Pill --dose 10mg --from 2026-02-20
             A: dose schedule Pill --from 2026-02-20 => 20 mg at 08:00 · Every day$)x");
+        row("a planned stop outlasts a pause", R"x(
+            A: dose schedule Pill --dose 50mg --times 08:00
+            A: dose schedule Pill --days paused --from 2026-02-18
+            today is 2026-02-04 06:00
+            A: dose schedule Pill --days paused
+            sync
+            today is 2026-02-06 06:00
+            B: dose schedule Pill --days daily
+            sync
+            AB: dose schedule Pill => 02-04 Paused 2026-02-06 50 mg at 08:00 · Every day 2026-02-18 Paused$
+            A: dose schedule Pill --from 2026-02-18 => 2026-02-06 50 mg at 08:00 · Every day$)x");
         row("doses that are days apart are no duplicates", R"x(
             A: dose schedule Pill --times 09:00 --days mon
             today is 2026-02-08 19:00

@@ -38,11 +38,15 @@ QList<DoseSchedule> storedSchedules(const Tracker &drug)
     return schedules;
 }
 
-/// Removes each schedule that only repeats the previous one.
+/// Removes each schedule that only repeats the previous one. A stop that was planned during a pause stays,
+/// because the pause can end before it.
 QList<DoseSchedule> withoutRepetitions(QList<DoseSchedule> schedules)
 {
-    schedules.erase(std::unique(schedules.begin(), schedules.end(), std::mem_fn(&DoseSchedule::repeats)),
-                    schedules.end());
+    const auto isRedundant = [](const DoseSchedule &earlier, const DoseSchedule &later) {
+        return later.repeats(earlier) &&
+               (later.pause != DoseSchedule::Pause::ByUser || later.changedAt.isValid());
+    };
+    schedules.erase(std::unique(schedules.begin(), schedules.end(), isRedundant), schedules.end());
     return schedules;
 }
 
@@ -204,6 +208,13 @@ const DoseSchedule &doseScheduleOn(const QList<DoseSchedule> &schedules, QDate d
 void addDoseSchedule(QList<DoseSchedule> &schedules, const DoseSchedule &previous,
                      const DoseSchedule &changed)
 {
+    // A later schedule that only repeats a pause is a planned stop, which outlasts the end of that pause.
+    const auto stop = std::ranges::adjacent_find(
+        schedules, [&changed](const DoseSchedule &earlier, const DoseSchedule &later) {
+            return later.from > changed.from && later.pause == DoseSchedule::Pause::ByUser &&
+                   later.repeats(earlier);
+        });
+    const QDate stopDay = stop == schedules.end() ? QDate() : std::next(stop)->from;
     insertSetting(schedules, changed);
     const auto carryForward = [&](auto... members) {
         auto later = std::ranges::upper_bound(schedules, changed.from, std::less(), &DoseSchedule::from);
@@ -213,7 +224,12 @@ void addDoseSchedule(QList<DoseSchedule> &schedules, const DoseSchedule &previou
     carryForward(&DoseSchedule::dose);
     carryForward(&DoseSchedule::times);
     carryForward(&DoseSchedule::days, &DoseSchedule::dayInterval, &DoseSchedule::firstDay);
+    const QList<DoseSchedule> withOwnPauses = schedules;
     carryForward(&DoseSchedule::pause);
+    for (qsizetype i = 0; i < schedules.size(); ++i) {
+        if (stopDay.isValid() && schedules[i].from >= stopDay)
+            schedules[i] = withOwnPauses[i];
+    }
 }
 
 void setDoseSchedules(Tracker &drug, const QList<DoseSchedule> &schedules, QDate today)

@@ -51,7 +51,7 @@ struct DoseSchedule
     bool operator==(const DoseSchedule &) const = default;
 };
 
-/// Returns the schedules of \p drug, oldest first. The list is not empty, and adjacent schedules differ.
+/// Returns the schedules of \p drug, oldest first. The list is not empty, and only a pause can repeat.
 ///
 /// An edit of Tracker::reminder or Tracker::defaultValue, as Daybook 3.0 makes it, is a further schedule. So
 /// is the archiving of the drug. Such a schedule starts \p today unless its day is known.

@@ -178,7 +178,8 @@ private:
             return isCorrection ? other.from >= std::min(start, current.from) && other.from <= current.from
                                 : !isChanged && other.from >= start;
         });
-        addDoseSchedule(schedules, previous, schedule);
+        if (isChanged || isCorrection)
+            addDoseSchedule(schedules, previous, schedule);
         setDoseSchedules(setup.edited, schedules, setup.today);
 
         const std::optional<StockCount> count = stockCountOf(setup.original);
