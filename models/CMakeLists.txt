@@ -5,6 +5,7 @@ add_library(daybook_entry STATIC
   entry/entrytime.cpp entry/entrytime.h
   entry/fieldtext.cpp entry/fieldtext.h
   entry/importedid.cpp entry/importedid.h
+  entry/paymentshares.cpp entry/paymentshares.h
   entry/quantity.cpp entry/quantity.h
   entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)

@@ -18,7 +18,8 @@ Result<void> checkValues(const Tracker &tracker, EntryValues &values, const Entr
     for (auto value = values.begin(); value != values.end(); ++value) {
         if (original.contains(value.key()) && original.value(value.key()) == *value)
             continue;
-        const TrackerField *field = tracker.field(value.key());
+        const TrackerField *field =
+            value.key() == transferKey ? tracker.spendingField() : tracker.field(value.key());
         if (!field)
             return Error{ErrorKind::InvalidValue, u"%1 has no field \"%2\""_s.arg(tracker.name, value.key())};
         TRY_ASSIGN(*value, checkValue(*field, *value));

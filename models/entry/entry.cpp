@@ -70,6 +70,14 @@ void setMember(EntryValues &values, const QString &key, const std::optional<Quan
         values.remove(key);
 }
 
+FieldValue encodeParts(const PaymentParts &parts)
+{
+    Fields members;
+    for (const auto &[label, amount] : parts.asKeyValueRange())
+        members.set(label, amount);
+    return objectOf(members);
+}
+
 Result<void> validateEntry(const Fields &fields)
 {
     const auto tracker = fields.get<QString>(u"tracker"_s);
@@ -101,6 +109,7 @@ const Collection &entryCollection()
                    {.name = u"period"_s, .mergeGroup = OccurrenceGroup},
                    {.name = u"importedRow"_s, .type = Field::Json},
                    {.name = u"payee"_s, .maximumCodePoints = maximumPayeeCodePoints},
+                   {.name = u"parts"_s, .type = Field::Json},
                    {.name = u"confirmed"_s, .type = Field::Boolean},
 
                    {.name = u"note"_s, .maximumCodePoints = maximumJournalCodePoints},
@@ -113,6 +122,16 @@ const Collection &entryCollection()
         // A character takes up to 6 bytes of JSON.
         .maximumBytes = 320 * 1024};
     return collection;
+}
+
+PaymentParts decodeParts(const FieldValue &stored)
+{
+    PaymentParts parts;
+    for (const Fields members = membersOf(stored); const auto &[label, value] : members) {
+        if (const auto *amount = std::get_if<Decimal>(&value); amount && !label.isEmpty())
+            parts.insert(label, *amount);
+    }
+    return parts;
 }
 
 RecordId Occurrence::entryId() const { return RecordId(QUuid::createUuidV5(ruleId.uuid(), period)); }
@@ -151,6 +170,7 @@ EntryFields EntryFields::from(const Fields &fields)
             .importedRow = idIn(row, u"id"_s),
             .bookingDate = QDate::fromString(row.get<QString>(u"date"_s), Qt::ISODate),
             .payee = fields.get<QString>(u"payee"_s),
+            .parts = decodeParts(fields.value(u"parts"_s)),
             .isConfirmed = fields.get<bool>(u"confirmed"_s)};
 }
 
@@ -171,6 +191,8 @@ EntryFields::operator Fields() const
                    objectOf({{u"id"_s, encodeId(importedRow)}, {u"date"_s, encodeDate(bookingDate)}}));
     if (!payee.isEmpty())
         fields.set(u"payee"_s, payee);
+    if (!parts.isEmpty())
+        fields.set(u"parts"_s, encodeParts(parts));
     if (isConfirmed)
         fields.set(u"confirmed"_s, true);
 

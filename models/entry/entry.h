@@ -22,6 +22,14 @@ constexpr int maximumPayeeCodePoints = 200;
 /// Returns the descriptor of the collection `entries`. See trackers.md.
 const Collection &entryCollection();
 
+/// The key in EntryFields::values of money that moves between the user's own accounts: positive if it is
+/// sent, and negative if it is received. No field has this key, so no figure counts it, also in Daybook 3.0.
+inline constexpr QLatin1StringView transferKey("transfer~own");
+
+/// The parts of a split payment, by label. They are in its currency, and positive like Payment::amount.
+using PaymentParts = QMap<QString, Decimal>;
+PaymentParts decodeParts(const FieldValue &stored); ///< decodes the field `parts` of entryCollection()
+
 /// One period of a Recurrence.
 struct Occurrence
 {
@@ -48,6 +56,7 @@ struct EntryFields
     RecordId importedRow = {}; ///< the imported row that a user has paired with this entry, or null
     QDate bookingDate = {};    ///< the date of `importedRow`, by which another kind of file finds the entry
     QString payee = {};        ///< from an imported row, unless it equals the note; see payeeOf()
+    PaymentParts parts = {};   ///< if not empty, `label` applies only to the remainder; see sharesOf()
     bool isConfirmed = false;  ///< a user has kept the values although they are unlikely
 
     std::optional<Quantity> value(const QString &fieldKey) const;

@@ -20,9 +20,7 @@ QList<SyncState> syncStatesOf(EntryFilter::Sync sync)
 
 Query EntryFilter::toQuery(const EntryOrder &order) const
 {
-    Query query = trackers.search(Query(entryCollection().name), search);
-    if (label)
-        query = query.where(u"label"_s, Query::EqualIgnoringCase, *label);
+    Query query = trackers.search(Query(entryCollection().name), search, label);
     if (sync != Sync::All)
         query = query.whereSyncState(syncStatesOf(sync)).including(Query::AllDeletions);
     if (errorCode)

@@ -20,7 +20,7 @@ struct EntryFilter
     QDate to{};                         ///< the last day, inclusive; unbounded if null
     int dayStartHour = 0;
     TrackerDisplay trackers{};      ///< needed only for `search`
-    std::optional<QString> label{}; ///< compared ignoring case
+    std::optional<QString> label{}; ///< compared ignoring case; also selects a part of a split payment
 
     /// Returns the query for the matching entries. For a list that is sorted by time and has no search or
     /// sync filter, the cost is proportional to the number of entries that are read.

@@ -59,8 +59,8 @@ void Breakdown::add(const Reading &reading)
         addOmission(m_omissions, {Omission::Kind::Incomplete, m_scales.front().field().key});
     if (isAveraged(m_kind))
         addMeasurement(reading);
-    if (const auto &value = reading.values.front(); value && m_hasLabels)
-        m_labels[reading.label].add(*value);
+    if (m_hasLabels)
+        reading.forEachShare([this](const QString &label, qint64 steps) { m_labels[label].add(steps); });
 }
 
 Result<void> Breakdown::writeTo(TrackerStatistics &statistics, ReadingSource &entries) const

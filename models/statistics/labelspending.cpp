@@ -24,11 +24,12 @@ LabelSpending::LabelSpending(const TrackerView &tracker, const Calendar &calenda
 
 void LabelSpending::add(const Reading &reading)
 {
-    const auto &value = reading.values.front();
-    if (!value || m_field.labelTargets.isEmpty())
+    if (m_field.labelTargets.isEmpty())
         return;
-    if (const QString key = foldCase(reading.label); m_field.labelTargets.contains(key))
-        m_days[key][m_calendar.dayOf(reading.recordedAt)].add(*value);
+    reading.forEachShare([&](const QString &label, qint64 steps) {
+        if (const QString key = foldCase(label); m_field.labelTargets.contains(key))
+            m_days[key][m_calendar.dayOf(reading.recordedAt)].add(steps);
+    });
 }
 
 void LabelSpending::writeTo(TrackerStatistics &statistics, QDate firstDay) const

@@ -183,6 +183,7 @@ Result<void> BulkEditor::confirmEntries(const QList<RecordId> &ids)
 Result<void> BulkEditor::setLabel(const QList<RecordId> &ids, const QString &label)
 {
     return editEntries({}, ids, [&label](EntryFields &fields) {
+        fields.parts.clear();
         fields.label = label;
         return Result<void>();
     });
@@ -191,7 +192,7 @@ Result<void> BulkEditor::setLabel(const QList<RecordId> &ids, const QString &lab
 Result<void> BulkEditor::setMissingLabel(const QList<RecordId> &ids, const QString &label)
 {
     return editEntries({}, ids, [&label](EntryFields &fields) {
-        if (fields.label.isEmpty())
+        if (fields.label.isEmpty() && fields.parts.isEmpty())
             fields.label = label;
         return Result<void>();
     });

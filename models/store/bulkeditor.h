@@ -40,7 +40,7 @@ public:
 
     /// Records that the user keeps the unlikely values of the entries \p ids.
     Result<void> confirmEntries(const QList<RecordId> &ids);
-    /// Sets the label of the entries \p ids. An empty \p label removes it.
+    /// Sets the label of the entries \p ids, and ends their splits. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
     /// Works like setLabel(), but skips the entries that have a label.
     Result<void> setMissingLabel(const QList<RecordId> &ids, const QString &label);

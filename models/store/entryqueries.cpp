@@ -38,7 +38,7 @@ Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &tra
 {
     constexpr int maxRecentEntries = 2000; // Keeps this function fast enough for the GUI thread.
     const Query recent = EntryFilter{.trackerId = trackerId}.toQuery().limit(maxRecentEntries);
-    TRY_ASSIGN(auto rows, reader.cursor(recent, {u"label"_s}));
+    TRY_ASSIGN(auto rows, reader.cursor(recent, {u"label"_s, u"parts"_s}));
     QMap<QString, int> counts;
     for (;;) {
         TRY_ASSIGN(const bool hasRow, rows.next());
@@ -46,6 +46,8 @@ Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &tra
             break;
         if (const auto *label = std::get_if<QString>(&rows.value(0)))
             ++counts[*label];
+        for (const QStringList labels = decodeParts(rows.value(1)).keys(); const QString &label : labels)
+            ++counts[label];
     }
     QStringList used = counts.keys();
     std::stable_sort(used.begin(), used.end(), [&counts](const QString &a, const QString &b) {
@@ -68,7 +70,8 @@ Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const 
         if (!hasRow)
             return ids;
         TRY_ASSIGN(const Record record, rows.record());
-        if (payeeKey(EntryFields::from(record.fields)) == key)
+        if (const EntryFields other = EntryFields::from(record.fields);
+            other.parts.isEmpty() && payeeKey(other) == key)
             ids += record.id;
     }
 }

@@ -2,6 +2,7 @@
 
 #include "models/checks/plausibility.h"
 #include "models/entry/fieldtext.h"
+#include "models/entry/paymentshares.h"
 #include "models/query/entryfilter.h"
 #include "models/statistics/statistics.h"
 #include "sync/internal/textsearch.h"
@@ -50,6 +51,9 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
     const int labelField = int(fields.size());
     if (hasLabel)
         fields += u"label"_s;
+    const bool hasParts = hasLabel && m_tracker.spendingField();
+    if (hasParts)
+        fields += u"parts"_s;
     const EntryFilter filter{.trackerId = m_tracker.id, .from = dates.from, .to = dates.to};
     TRY_ASSIGN(auto row, m_reader.cursor(filter.toQuery({.direction = order}), fields));
 
@@ -67,9 +71,37 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
             TRY(removeImpossibleValues(reading));
         if (hasLabel)
             reading.label = storedTextOf(row.value(labelField));
-        if ((!m_label || foldCase(reading.label) == *m_label) && !visit(reading))
+        if (hasParts)
+            readShares(row.value(labelField + 1), reading);
+        if ((!m_label || reduceToLabel(reading)) && !visit(reading))
             return {};
     }
+}
+
+void ReadingScanner::readShares(const FieldValue &parts, Reading &reading) const
+{
+    reading.shares.clear();
+    const std::optional<qint64> &steps = reading.values.front();
+    // The view can also start with the income or with another field.
+    if (!steps || !std::holds_alternative<JsonText>(parts) ||
+        m_scales.front().field().key != m_tracker.spendingField()->key)
+        return;
+    const qint64 stepsPerThousandth = m_scales.front().stepsPerUnit() / 1000;
+    for (const auto shares = sharesOf(*steps / stepsPerThousandth, decodeParts(parts), reading.label);
+         const PaymentShare &share : shares)
+        reading.shares.append({share.label, share.thousandths * stepsPerThousandth});
+}
+
+/// Reduces a split payment to its share of the selected label. Returns false if \p reading lacks that label.
+bool ReadingScanner::reduceToLabel(Reading &reading) const
+{
+    if (reading.shares.isEmpty())
+        return foldCase(reading.label) == *m_label;
+    reading.shares.removeIf([this](const auto &share) { return foldCase(share.first) != *m_label; });
+    reading.values.front() = 0;
+    for (const auto &[label, steps] : std::as_const(reading.shares))
+        *reading.values.front() += steps;
+    return !reading.shares.isEmpty();
 }
 
 Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)

@@ -21,7 +21,7 @@ class ReadingScanner final : public ReadingSource
 {
 public:
     /// A scan fails with Canceled if \p progress cancels it. If \p label is set, a scan omits the entries
-    /// with another label.
+    /// with another label, and the other shares of a split payment.
     ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
                    const std::optional<QString> &label = {});
 
@@ -41,6 +41,8 @@ private:
     QStringList valueFields() const;
     Reading emptyReading() const;
     bool readRow(const RecordCursor &row, Reading &reading);
+    void readShares(const FieldValue &parts, Reading &reading) const;
+    bool reduceToLabel(Reading &reading) const;
     bool readValues(const FieldValue &stored, Reading::Values &values, Reading &reading);
     Result<void> removeImpossibleValues(Reading &reading);
     Result<QSet<qint64>> readImpossibleKeys(qsizetype field);

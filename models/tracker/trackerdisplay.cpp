@@ -2,7 +2,9 @@
 
 #include "models/entry/entryscan.h"
 #include "models/entry/fieldtext.h"
+#include "models/entry/paymentshares.h"
 #include "models/tracker/valuetext.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 
@@ -103,6 +105,20 @@ QList<SearchedNumber> searchedNumbers(const QString &search)
     return numbers;
 }
 
+/// Returns true if the entry with these stored fields has a share whose foldCase() label is \p folded.
+bool hasShare(const FieldValue &label, const FieldValue &parts, const FieldValue &values,
+              const QString &folded)
+{
+    if (!std::holds_alternative<JsonText>(parts))
+        return foldCase(storedTextOf(label)) == folded;
+    qint64 amount = 0;
+    for (ValueIterator value(values); amount == 0 && value.next();)
+        amount = value.thousandths();
+    return std::ranges::any_of(
+        sharesOf(amount, decodeParts(parts), storedTextOf(label)),
+        [&folded](const PaymentShare &share) { return foldCase(share.label) == folded; });
+}
+
 } // namespace
 
 TrackerDisplay::TrackerDisplay(const TrackerList &trackers)
@@ -114,11 +130,23 @@ TrackerDisplay::TrackerDisplay(const TrackerList &trackers)
     }
 }
 
-Query TrackerDisplay::search(const Query &query, const QString &words) const
+Query TrackerDisplay::search(const Query &query, const QString &words,
+                             const std::optional<QString> &label) const
 {
-    if (words.isEmpty())
+    if (words.isEmpty() && !label)
         return query;
-    QStringList fields{u"tracker"_s, u"note"_s};
+    // SQLite cannot look into the parts, so the search also selects the label.
+    const auto hasLabel = [folded = foldCase(label.value_or(QString()))](Query::Values values) {
+        return hasShare(values[0], values[1], values[2], folded);
+    };
+    const QStringList labelFields{u"label"_s, u"parts"_s, u"values"_s};
+    if (TextSearch(words).isEmpty() && label) {
+        return query.search(u"yes"_s, labelFields, [hasLabel](Query::Values values) {
+            return hasLabel(values) ? u"yes"_s : QString();
+        });
+    }
+
+    QStringList fields{u"tracker"_s, u"parts"_s, u"note"_s};
     for (const Field &field : additionalEntryFields())
         fields += field.name;
     const QList<SearchedNumber> numbers = searchedNumbers(words);
@@ -131,7 +159,9 @@ Query TrackerDisplay::search(const Query &query, const QString &words) const
         QString text;
         text.reserve(usualLength);
         text += QStringView(titles.value(trackerId));
-        for (const FieldValue &stored : values.subspan(1)) {
+        if (std::holds_alternative<JsonText>(values[1]))
+            text.append(u' ').append(decodeParts(values[1]).keys().join(u' '));
+        for (const FieldValue &stored : values.subspan(2)) {
             text.append(u' ').append(storedTextOf(stored));
             for (ValueIterator value(stored); value.next();) {
                 const auto &conversion = converter->conversionFor(trackerId, value);
@@ -143,7 +173,11 @@ Query TrackerDisplay::search(const Query &query, const QString &words) const
         }
         return text;
     };
-    return query.search(words, fields, textOf);
+    if (!label)
+        return query.search(words, fields, textOf);
+    return query.search(words, labelFields + fields, [=](Query::Values values) {
+        return hasLabel(values) ? textOf(values.subspan(size_t(labelFields.size()))) : QString();
+    });
 }
 
 Query TrackerDisplay::orderByTitle(const Query &query, Qt::SortOrder direction) const

@@ -19,7 +19,10 @@ public:
     /// Restricts \p query to the entries in which each of \p words occurs in the title, the note or the
     /// label, or is a value. A word must be the whole value or its whole part, because the digits of most
     /// values contain any short number.
-    Query search(const Query &query, const QString &words) const;
+    ///
+    /// If \p label is set, the entry or a share of its split payment must also have that label, ignoring
+    /// case.
+    Query search(const Query &query, const QString &words, const std::optional<QString> &label) const;
     Query orderByTitle(const Query &query, Qt::SortOrder direction) const;
     /// Orders by the value of \p fieldKey in its display unit, or by the first visible field if the key is
     /// empty.

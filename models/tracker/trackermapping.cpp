@@ -224,6 +224,10 @@ Result<EntryFields> TrackerMapping::apply(const EntryFields &entry) const
     for (EntryValues *values : {&moved.values, &moved.replacedReadings}) {
         for (const EntryValues given = std::exchange(*values, {});
              const auto &[key, value] : given.asKeyValueRange()) {
+            if (key == transferKey) {
+                values->insert(key, value);
+                continue;
+            }
             const TrackerField *from = source.field(key);
             if (!from || !target.field(keys.value(key)))
                 return mappingError(

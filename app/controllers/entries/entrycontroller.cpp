@@ -37,6 +37,8 @@ QString markedPaymentsText(PaymentKind kind, int count)
     switch (kind) {
     case PaymentKind::Income: return EntryController::tr("%Ln entry(s) marked as income.", nullptr, count);
     case PaymentKind::Refund: return EntryController::tr("%Ln entry(s) marked as refunds.", nullptr, count);
+    case PaymentKind::Transfer:
+        return EntryController::tr("%Ln entry(s) marked as transfers.", nullptr, count);
     case PaymentKind::Spending: break;
     }
     return EntryController::tr("%Ln entry(s) marked as spending.", nullptr, count);

@@ -31,7 +31,8 @@ const QList<Field> &optionalColumnFields()
 {
     static const QList<Field> fields = [] {
         QList<Field> optional = additionalEntryFields();
-        for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s, u"payee"_s})
+        for (const QString &name :
+             {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s, u"payee"_s, u"parts"_s})
             optional += *entryCollection().field(name);
         return optional;
     }();

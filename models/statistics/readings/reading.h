@@ -50,6 +50,8 @@ struct Reading
     /// One for each visible field of a meter, otherwise empty; see EntryFields::replacedReadings.
     Values replacedValues = {};
     QString label = {};
+    /// The labels of a split payment with their shares of the first value, in steps. See forEachShare().
+    QList<std::pair<QString, qint64>> shares = {};
     QString note = {};
     QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
     QList<InconvertibleValue> inconvertible = {}; ///< these values are empty in `values`
@@ -57,6 +59,16 @@ struct Reading
     /// True if a calculated value has no result, although the entry has some of its inputs.
     bool isIncomplete = false;
     bool isConfirmed = false; ///< set only by ReadingSource::readings()
+
+    /// Calls \p visit with each label and its share of the first value, in steps, if there is such a value.
+    template<typename Visitor>
+    void forEachShare(const Visitor &visit) const
+    {
+        if (shares.isEmpty() && values.front())
+            visit(label, *values.front());
+        for (const auto &[shareLabel, steps] : shares)
+            visit(shareLabel, steps);
+    }
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
     /// Returns true if the entry has a value that `values` lacks.
@@ -87,7 +99,7 @@ public:
     /// Calls \p visit for the readings whose EntryTime::date() is in \p dates, in \p order of
     /// EntryTime::sortKey().
     ///
-    /// For speed, the readings may lack `id` and `note`, and also `label` unless the tracker
+    /// For speed, the readings may lack `id` and `note`, and also `label` and `shares` unless the tracker
     /// hasLabelFigures().
     virtual Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) = 0;
     /// Returns the complete readings for \p keys, in the same order.

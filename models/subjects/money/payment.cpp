@@ -38,15 +38,19 @@ std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entr
     qint64 income = 0;
     for (const QStringList keys = incomeKeys(tracker); const QString &key : keys)
         income += amountOf(key);
-    const auto amount = Decimal::fromThousandths(std::abs(spent) + income);
-    if (!amount || income < 0 || (spent == 0) == (income == 0) || currencies.size() != 1)
+    const qint64 sent = amountOf(transferKey);
+    const auto amount = Decimal::fromThousandths(std::abs(spent) + income + std::abs(sent));
+    if (!amount || income < 0 || int(spent != 0) + int(income != 0) + int(sent != 0) != 1 ||
+        currencies.size() != 1)
         return {};
     const QString &currency = *currencies.cbegin();
+    if (sent != 0)
+        return Payment{PaymentKind::Transfer, *amount, currency, sent < 0};
     if (income > 0)
-        return Payment{PaymentKind::Income, *amount, currency};
+        return Payment{PaymentKind::Income, *amount, currency, true};
     if (spent > 0)
         return Payment{PaymentKind::Spending, *amount, currency};
-    return Payment{PaymentKind::Refund, *amount, currency};
+    return Payment{PaymentKind::Refund, *amount, currency, true};
 }
 
 QString payeeOf(const EntryFields &entry) { return entry.payee.isEmpty() ? entry.note : entry.payee; }
@@ -96,21 +100,32 @@ QString descriptionWords(const QString &text)
 
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)
 {
-    const auto payment = paymentOf(tracker, entry);
+    auto payment = paymentOf(tracker, entry);
     if (!payment || payment->kind == kind)
         return entry;
+    payment->kind = kind;
+    if (kind != PaymentKind::Transfer)
+        payment->isReceived = kind != PaymentKind::Spending;
+    return withPayment(tracker, std::move(entry), *payment);
+}
+
+EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment &payment)
+{
     const TrackerField &spending = *tracker.spendingField();
-    const QStringList keys = incomeKeys(tracker) << spending.key;
-    const bool isIncome = kind == PaymentKind::Income;
-    if (isIncome && keys.size() == 1)
+    const QStringList income = incomeKeys(tracker);
+    if (payment.kind == PaymentKind::Income && income.isEmpty())
         return entry;
-    const bool isNegative = !isIncome && (kind == PaymentKind::Spending) == (spending.spendingSign < 0);
-    for (const QString &key : keys)
+    for (const QStringList keys = income + QStringList{spending.key, transferKey}; const QString &key : keys)
         entry.values.remove(key);
-    const int sign = isNegative ? -1 : 1;
-    const Decimal number = *Decimal::fromThousandths(payment->amount.thousandths() * sign);
-    const QString &key = isIncome ? keys.first() : spending.key;
-    entry.values.insert(key, {number, payment->currency});
+    const auto set = [&](const QString &key, qint64 thousandths) {
+        entry.values.insert(key, {*Decimal::fromThousandths(thousandths), payment.currency});
+    };
+    if (payment.kind == PaymentKind::Income)
+        set(income.first(), payment.amount.thousandths());
+    else if (payment.kind == PaymentKind::Transfer)
+        set(transferKey, payment.outflow());
+    else
+        set(spending.key, spending.spendingSign < 0 ? -payment.outflow() : payment.outflow());
     return entry;
 }
 

@@ -5,7 +5,7 @@
 namespace daybook {
 
 /// Specifies how an amount of money counts. See "Income" in statistics.md.
-enum class PaymentKind { Spending, Refund, Income };
+enum class PaymentKind { Spending, Refund, Income, Transfer };
 
 /// The money in an entry.
 struct Payment
@@ -13,16 +13,14 @@ struct Payment
     PaymentKind kind = PaymentKind::Spending;
     Decimal amount; ///< positive
     QString currency = {};
+    bool isReceived = false; ///< true for a refund and for income; a transfer has either direction
 
-    /// Returns the money that the user has spent, in thousandths. It is negative for money received.
-    qint64 outflow() const
-    {
-        return kind == PaymentKind::Spending ? amount.thousandths() : -amount.thousandths();
-    }
+    /// Returns the money that has left the account, in thousandths. It is negative for money received.
+    qint64 outflow() const { return isReceived ? -amount.thousandths() : amount.thousandths(); }
 };
 
-/// Returns no value unless \p entry has either an amount in the Tracker::spendingField() of \p tracker, or
-/// positive income. An unknown sign of spending counts as positive.
+/// Returns no value unless \p entry has exactly one of these: an amount in the Tracker::spendingField() of
+/// \p tracker, positive income, or a transferKey. An unknown sign of spending counts as positive.
 std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entry);
 
 /// Returns the other party of the payment \p entry: its EntryFields::payee, or else its note.
@@ -36,8 +34,11 @@ QString payeeKey(const EntryFields &entry);
 QString descriptionWords(const QString &text);
 
 /// Returns \p entry with its amount as a payment of \p kind. Returns it unchanged if it has no paymentOf(),
-/// or if \p tracker has no field for \p kind.
+/// or if \p tracker has no field for \p kind. A transfer keeps the direction of the payment.
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);
+
+/// Returns \p entry with \p payment instead of its money, or unchanged if \p tracker has no field for income.
+EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment &payment);
 
 /// Returns the key of the income field that shares one input with the spending of a tracker for money.
 /// Returns no value for other subjects, and if \p tracker has no income in the currency of its spending.

@@ -63,6 +63,11 @@ Result<void> UnitCorrection::applyTo(EntryFields &entry, const TrackerField &fie
     std::optional<Quantity> replaced = entry.replacedReading(fieldKey);
     TRY(correctValue(*this, field, value));
     TRY(correctValue(*this, field, replaced));
+    if (std::optional<Quantity> transfer = entry.value(transferKey);
+        transfer && isCurrency(to) && !field.isIncome) {
+        TRY(correctValue(*this, field, transfer));
+        entry.setValue(transferKey, transfer);
+    }
     entry.setValue(fieldKey, value);
     entry.setReplacedReading(fieldKey, replaced);
     return {};
