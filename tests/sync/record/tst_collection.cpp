@@ -45,6 +45,7 @@ private Q_SLOTS:
                                 RecordId::derived({}, "row"),
                                 QDate(2026, 2, 5),
                                 QStringLiteral("Payee"),
+                                {{QStringLiteral("Food"), *Decimal::fromThousandths(1500)}},
                                 true};
         QCOMPARE(Fields(entry).names().size(), entryCollection().fields.size());
         QCOMPARE(EntryFields::from(withField(entry, "unknown", true)), entry);
