@@ -117,6 +117,7 @@ add_library(daybook_formats STATIC
   export/formats/csvformat.cpp export/formats/csvformat.h
   export/formats/exportformat.h
   export/formats/exportformatter.cpp export/formats/exportformatter.h
+  export/formats/paymentcolumns.cpp export/formats/paymentcolumns.h
   export/formats/spreadsheetformatter.cpp export/formats/spreadsheetformatter.h
   import/parsers/codepage.cpp import/parsers/codepage.h
   import/parsers/csvreader.cpp import/parsers/csvreader.h

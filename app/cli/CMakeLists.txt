@@ -20,8 +20,10 @@ add_library(daybook-cli_objects OBJECT
   filecommands.cpp
   formatting.cpp formatting.h
   importcommand.cpp
+  joincommand.cpp
   listcommand.cpp
   main.cpp
+  paymentoptions.cpp paymentoptions.h
   queuecommands.cpp
   queueformat.cpp queueformat.h
   recordformat.cpp recordformat.h

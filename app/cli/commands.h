@@ -111,6 +111,7 @@ std::optional<Invocation> completionInvocation(void (*addCommands)(Command progr
 // Each of these functions declares the commands of one source file, in the order of the help.
 void addTodayCommand(Command parent);
 void addEntryCommands(Command parent);
+void addJoinCommand(Command parent);
 void addListCommand(Command parent);
 void addInspectionCommands(Command parent); ///< in entrycommands.cpp
 void addResolutionCommands(Command parent); ///< in entrycommands.cpp

@@ -1,6 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
+#include "app/cli/paymentoptions.h"
 #include "app/cli/queueformat.h"
 #include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
@@ -43,6 +44,7 @@ struct EntryArguments
     QStringList fieldAssignments; ///< see confirmMapping()
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
+    PaymentArguments payment;
 };
 
 Option addEntryId(Command command, QString &entryId)
@@ -76,6 +78,7 @@ void addFieldOptions(Command command, EntryArguments &arguments)
     }
     command.addOption("--old-meter", "VALUE", "The last reading of a replaced meter",
                       arguments.oldMeterReadings, parseNonEmpty);
+    arguments.payment.addOptionsTo(command);
     addUnitOption(command, arguments.units);
     command.addFlag("--confirm", "Confirm that an unlikely value is correct", arguments.isConfirmed);
 }
@@ -131,7 +134,8 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
                                      const std::optional<EntryTime> &previousTime = {})
 {
     TRY_ASSIGN(const Tracker input, withInputUnits(tracker, arguments.units));
-    TRY(assignValueWords(input, arguments.valueWords, entry.values));
+    TRY_ASSIGN(entry, arguments.payment.apply(input, entry, arguments.valueWords,
+                                              arguments.additionalFields.contains(u"label"_s)));
     TRY(assignValues(input, arguments.oldMeterReadings, entry.replacedReadings));
     for (const TrackerField &field : tracker.visibleFields()) {
         const bool isReplaced = !arguments.oldMeterReadings.isEmpty() && entry.replacedReading(field.key);
@@ -343,7 +347,8 @@ void addAddCommand(Command parent)
     const Command command =
         parent.addCommand("add", "Add an entry",
                           {"Weight 72.4", "\"Blood Pressure\" 120/80 64 --at 07:30",
-                           "Expenses 12.50 --label Food --note Lunch --at yesterday", "Walk"},
+                           "Expenses 12.50 --label Food --note Lunch --at yesterday", "Walk",
+                           "Expenses 83.60 --split Food=61.10 --split Home", "Expenses 500 --as transfer"},
                           valueHelp + std::string(TimeArgument::help) + "\nThe default is now.");
     EntryArguments &arguments = command.setHandler(runAdd, CommandKind::ChangesEntries);
     command.addArgument("TRACKER", "The name of the tracker", arguments.tracker);
@@ -390,8 +395,8 @@ void addEditCommand(Command parent)
         "edit", "Change an entry",
         {"3f2a9c1 72.1 --note \"After a run\"", "3f2a9c1 //66", "3f2a9c1 --at yesterday"},
         std::string(valueHelp) +
-            "An amount stays spending or income, and 1200/ is spending. An omitted value is\n"
-            "kept, and - removes a value.\n" +
+            "An amount stays spending, income or a transfer, and 1200/ is money sent. An\n"
+            "omitted value is kept, and - removes a value.\n" +
             TimeArgument::help + "\nAn omitted day or time is kept, and \"yesterday -\" removes the time.");
     EntryArguments &arguments = command.setHandler(runEdit, CommandKind::ChangesEntries);
     addEntryId(command, arguments.entryId).required();

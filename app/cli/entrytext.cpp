@@ -4,6 +4,7 @@
 #include "app/cli/texttable.h"
 #include "app/platform/terminal.h"
 #include "models/entry/fieldtext.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
@@ -66,10 +67,11 @@ TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &tracker
         for (const TrackerField &field : fields)
             cells += quantityText(field, entry.value(field.key));
         cells << (fields.isEmpty() ? describeValues(tracker, entry) : QString());
+        const QString label = labelsText(tracker, entry, QLocale::c());
         if (isOneTracker)
-            cells << entry.label << noteCell(entry, {});
+            cells << label << noteCell(entry, {});
         else // The name of the tracker leaves no room for both columns.
-            cells << QString() << noteCell(entry, entry.label);
+            cells << QString() << noteCell(entry, label);
         table.addRow(cells);
     }
     return table;
@@ -191,7 +193,10 @@ QString recordDetailsText(const Record &record, const TrackerList &trackers)
         }
         const EntryValues undefined = tracker.undefinedValues(entry);
         for (const auto &[key, value] : undefined.asKeyValueRange())
-            addLine(key, value.toString());
+            addLine(key == transferKey ? u"Transfer"_s : key,
+                    key == transferKey ? transferText(value, QLocale::c()) : value.toString());
+        if (!entry.parts.isEmpty())
+            addLine(u"Parts"_s, labelsText(tracker, entry, QLocale::c()));
         for (const Field &field : additionalEntryFields())
             addLine(field.name.left(1).toUpper() + field.name.mid(1),
                     formatFieldValue(record.fields.value(field.name)));

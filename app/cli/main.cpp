@@ -20,6 +20,7 @@ void addAllCommands(Command program)
     program.beginSection("Entry commands");
     addTodayCommand(program);
     addEntryCommands(program);
+    addJoinCommand(program);
     addListCommand(program);
     addInspectionCommands(program);
     program.beginSection("Tracker commands");

@@ -74,7 +74,9 @@ QString formatDescription(const Tracker &tracker, const Fields &fields)
         parts += "old-meter="_L1 + reading.toString();
     const EntryValues undefined = tracker.undefinedValues(entry);
     for (const auto &[key, value] : undefined.asKeyValueRange())
-        parts += key + u'=' + value.toString();
+        parts += (key == transferKey ? u"transfer"_s : key) + u'=' + value.toString();
+    for (const auto &[label, amount] : entry.parts.asKeyValueRange())
+        parts += u"part=%1=%2"_s.arg(label, amount.toString());
     parts.removeAll(QString());
     return parts.isEmpty() ? QString() : "  "_L1 + toSingleLine(parts.join("  "_L1));
 }

@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/entrytext.h"
 #include "app/cli/formatting.h"
+#include "app/cli/paymentoptions.h"
 #include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
@@ -29,6 +30,7 @@ struct RecurringArguments
     std::optional<QString> label;
     std::optional<QString> note;
     QStringList units;
+    PaymentArguments payment;
     bool ends = false;
 };
 
@@ -55,7 +57,12 @@ ExitCode printRules(const CommandContext &context, const QList<TrackerRule> &rul
                 isFirst ? u"%1  %2"_s.arg(shortId(rule.id), tracker.title()) : u"  then"_s;
             const QLatin1StringView datePrefix = isFirst ? "next="_L1 : "from="_L1;
             const QString date = next.isEmpty() ? u"[ended]"_s : datePrefix + next;
-            QStringList parts{heading, values, "on="_L1 + schedule.toString(), date, entry.label, entry.note};
+            QStringList parts{heading,
+                              values,
+                              "on="_L1 + schedule.toString(),
+                              date,
+                              labelsText(tracker, entry, QLocale::c()),
+                              entry.note};
             parts.removeAll(QString());
             text += toSingleLine(parts.join("  "_L1)) + u'\n';
             described.append(QJsonObject{{u"values"_s, values},
@@ -142,7 +149,8 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         term = edited.rule.editableTerm(today);
     }
     TRY_ASSIGN(const Tracker input, withInputUnits(edited.tracker, arguments.units));
-    TRY(assignValueWords(input, arguments.valueWords, term.entry.values));
+    TRY_ASSIGN(term.entry,
+               arguments.payment.apply(input, term.entry, arguments.valueWords, arguments.label.has_value()));
     TRY_ASSIGN(const Present present, context.present(*store, edited.tracker));
     term.entry.label = arguments.label.value_or(term.entry.label);
     term.entry.note = arguments.note.value_or(term.entry.note);
@@ -182,6 +190,7 @@ void addRuleOptions(Command command, RecurringArguments &arguments, RuleCommand 
     addDateOption(command, "--until", "The last day", arguments.until);
     command.addOption("--label", "TEXT", "The label of the entries", arguments.label);
     command.addOption("--note", "TEXT", "The note of the entries", arguments.note);
+    arguments.payment.addOptionsTo(command);
     addUnitOption(command, arguments.units);
 }
 

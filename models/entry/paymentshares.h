@@ -4,6 +4,12 @@
 
 namespace daybook {
 
+/// Returns true if the only value of \p entry has the transferKey.
+inline bool isTransfer(const EntryFields &entry)
+{
+    return entry.values.size() == 1 && entry.values.firstKey() == transferKey;
+}
+
 /// The part of a payment that counts for one label.
 struct PaymentShare
 {

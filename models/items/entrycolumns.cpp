@@ -2,7 +2,9 @@
 
 #include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
+#include "models/entry/paymentshares.h"
 #include "models/items/entrytablemodel.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/tracker/valuetext.h"
 
 #include <QRegularExpression>
@@ -26,8 +28,10 @@ const QStringList &columnFields()
     return fields;
 }
 
-QString fieldText(int column, const EntryFields &entry)
+QString fieldText(int column, const Tracker &tracker, const EntryFields &entry)
 {
+    if (column == EntryTableModel::FirstExtraColumn)
+        return labelsText(tracker, entry, QLocale());
     return formatFieldValue(Fields(entry).value(columnFields().at(column)), QLocale());
 }
 
@@ -53,6 +57,8 @@ QString namedValueText(const QString &name, const QString &value)
 /// Returns a text such as `Pulse: 64` for each value of \p entry that has no definition.
 QStringList undefinedValueTexts(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
+    if (isTransfer(entry) && tracker.spendingField()) // See readingText().
+        return {EntryColumns::tr("Transfer")};
     QStringList texts;
     const EntryValues undefined = tracker.undefinedValues(entry);
     for (const auto &[key, value] : undefined.asKeyValueRange())
@@ -66,6 +72,12 @@ QStringList undefinedValueTexts(const Tracker &tracker, const EntryFields &entry
 QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
                     const QLocale &locale)
 {
+    if (isTransfer(entry) && tracker.spendingField() && tracker.spendingField()->key == field.key) {
+        Quantity amount = entry.values.first();
+        const QChar arrow = amount.number < Decimal() ? u'←' : u'→';
+        amount.number = *Decimal::fromThousandths(std::abs(amount.number.thousandths()));
+        return QString(arrow) + u' ' + cellNumber(field, amount, locale);
+    }
     const auto value = entry.value(field.key);
     const QString text = value ? cellNumber(field, *value, locale) : QString();
     const auto oldReading = entry.replacedReading(field.key);
@@ -76,6 +88,8 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
 
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
+    if (isTransfer(entry))
+        return transferText(entry.values.first(), locale);
     QList<TrackerField> fields = tracker.visibleFields();
     QStringList numbers;
     for (TrackerField &field : fields) {
@@ -201,7 +215,7 @@ QString EntryColumns::text(int column, const EntryFields &entry, QDate today) co
     case EntryTableModel::TrackerName: return trackerOf(entry).title();
     case EntryTableModel::Value: return readingsText(trackerOf(entry), entry, QLocale());
     case EntryTableModel::Note: return withVisibleLineBreaks(noteExcerpt(noteText(entry)));
-    default: return withVisibleLineBreaks(fieldText(column, entry));
+    default: return withVisibleLineBreaks(fieldText(column, trackerOf(entry), entry));
     }
 }
 
@@ -219,7 +233,7 @@ QString EntryColumns::fullText(int column, const EntryFields &entry) const
     case EntryTableModel::Time: return dateTimeText(entry.recordedAt, QLocale());
     case EntryTableModel::TrackerName: return trackerOf(entry).title();
     case EntryTableModel::Note: return noteText(entry);
-    default: return fieldText(column, entry);
+    default: return fieldText(column, trackerOf(entry), entry);
     }
 }
 
@@ -245,6 +259,8 @@ QString EntryColumns::noteText(const EntryFields &entry) const
 QString EntryColumns::describeValues(int column, const EntryFields &entry) const
 {
     const Tracker tracker = trackerOf(entry);
+    if (isTransfer(entry) && column == EntryTableModel::Value)
+        return transferText(entry.values.first(), QLocale());
     const QList<TrackerField> fields = fieldsIn(column, tracker);
     QStringList lines;
     for (const TrackerField &field : fields) {

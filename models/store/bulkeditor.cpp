@@ -2,6 +2,7 @@
 
 #include "models/recurring/dueitems.h"
 #include "models/subjects/journal/notelimit.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
@@ -214,6 +215,25 @@ Result<void> BulkEditor::setPaymentKind(const QList<RecordId> &ids, Tracker trac
             entry = withPaymentKind(tracker, entry, kind);
         return Result<void>();
     });
+}
+
+Result<Entry> BulkEditor::joinPayments(const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(const QList<Entry> entries, readEntries(m_store, ids));
+    TRY_ASSIGN(const TrackerList trackers, m_store.trackers());
+    Tracker tracker = trackers.forId(entries.value(0).fields.trackerId);
+    TRY_ASSIGN(const Entry kept, joinedPayment(tracker, entries));
+    QList<RecordChange> changes;
+    for (const Entry &entry : entries) {
+        changes.append({entry.id, Fields(entry.fields),
+                        entry.id == kept.id ? std::optional<Fields>(kept.fields) : std::nullopt,
+                        entryCollection().name});
+        if (const auto own = tracker.ownOccurrence(entry.fields); own && own != kept.fields.occurrence)
+            std::ranges::find(tracker.recurrences, own->ruleId, &Recurrence::id)->skip(daysOf(*own));
+    }
+    TRY_ASSIGN(const auto ruleChanges, m_store.changesToSave(tracker));
+    TRY(m_store.apply(MutationKind::Edit, ruleChanges + changes));
+    return kept;
 }
 
 /// Makes \p changes, and then applies \p edit to the entries \p ids, as one undo step.

@@ -47,6 +47,9 @@ public:
     /// Applies withPaymentKind() to those entries \p ids that belong to \p tracker. Adds
     /// the field for income if it is needed, and sets an unknown sign of spending to EntryStore::usualSign().
     Result<void> setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind);
+    /// Replaces the entries \p ids with their joinedPayment(), and returns it. Fails like that function. A
+    /// period of a rule that the result cannot settle is skipped.
+    Result<Entry> joinPayments(const QList<RecordId> &ids);
 
 private:
     using EntryEdit = std::function<Result<void>(EntryFields &)>;

@@ -1,6 +1,7 @@
 #include "models/store/readingquery.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/entry/paymentshares.h"
 #include "models/recurring/dueitems.h"
 #include "models/statistics/readings/calculatedreadings.h"
 #include "models/statistics/tally.h"
@@ -141,6 +142,18 @@ Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker
     return total;
 }
 
+/// Returns the thousandths of \p value, which belongs to \p entry, that count for the filter \p label.
+qint64 filteredShare(const EntryFields &entry, const Quantity &value, const std::optional<QString> &label)
+{
+    if (!label || entry.parts.isEmpty() || !isCurrency(value.unit))
+        return value.number.thousandths();
+    qint64 sum = 0;
+    for (const auto shares = sharesOf(value.number.thousandths(), entry.parts, entry.label);
+         const PaymentShare &share : shares)
+        sum += foldCase(share.label) == foldCase(*label) ? share.thousandths : 0;
+    return sum;
+}
+
 /// Sets LabelBudget::due for the labels of \p statistics.
 Result<void> addDueItemsToLabels(const RecordReader &reader, const Tracker &tracker,
                                  TrackerStatistics &statistics)
@@ -151,10 +164,16 @@ Result<void> addDueItemsToLabels(const RecordReader &reader, const Tracker &trac
     const TrackerField field = statistics.tracker.visibleFields().constFirst();
     TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(reader, tracker, statistics.period.range));
     for (const EntryFields &entry : entries) {
-        const Rational due = field.spentIn(field.toDisplay(entry.value(field.key)).value_or(Rational()));
-        for (LabelTotal &total : statistics.labels) {
-            if (total.budget && foldCase(total.label) == foldCase(entry.label))
-                total.budget->due = total.budget->due + due;
+        const std::optional<Quantity> value = entry.value(field.key);
+        if (!field.toDisplay(value))
+            continue;
+        for (const auto shares = sharesOf(value->number.thousandths(), entry.parts, entry.label);
+             const PaymentShare &share : shares) {
+            const Quantity due{Decimal::fromThousandths(share.thousandths).value_or(Decimal()), value->unit};
+            for (LabelTotal &total : statistics.labels) {
+                if (total.budget && foldCase(total.label) == foldCase(share.label))
+                    total.budget->due = total.budget->due + field.spentIn(*field.toDisplay(due));
+            }
         }
     }
     return {};
@@ -301,7 +320,8 @@ Result<SearchTotals> ReadingQuery::searchTotals(const EntryFilter &filter) const
         TRY_ASSIGN(const QList<Entry> entries, readEntries(m_reader, ids.mid(first, batchSize)));
         for (const Entry &entry : entries) {
             for (const auto &[key, value] : entry.fields.values.asKeyValueRange())
-                thousandths[{entry.fields.trackerId, key, value.unit}].add(value.number.thousandths());
+                thousandths[{entry.fields.trackerId, key, value.unit}].add(
+                    filteredShare(entry.fields, value, filter.label));
         }
     }
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));

@@ -1,5 +1,6 @@
 #include "models/tracker/valuetext.h"
 
+#include "models/entry/paymentshares.h"
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -384,8 +385,21 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
     return groups.join(u", "_s);
 }
 
+QString transferText(const Quantity &transfer, const QLocale &locale)
+{
+    const TrackerField field{
+        .key = transferKey, .unit = transfer.unit, .decimals = currencyDecimals(transfer.unit)};
+    const Rational amount = Rational(transfer.number).abs();
+    const QString text = transfer.number < Decimal()
+                             ? QCoreApplication::translate("ValueText", "%1 transferred in")
+                             : QCoreApplication::translate("ValueText", "%1 transferred out");
+    return text.arg(withUnit(formatValue(field, amount, locale), field.unit, locale));
+}
+
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
+    if (isTransfer(entry))
+        return transferText(entry.values.first(), locale);
     QList<TrackerField> fields = tracker.visibleFields();
     for (const QStringList keys = tracker.undefinedValues(entry).keys(); const QString &key : keys)
         fields.append({key});

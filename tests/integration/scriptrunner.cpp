@@ -100,6 +100,11 @@ QStringList ScriptRunner::expandArguments(const Installation &installation, cons
     }
     QStringList arguments = QProcess::splitCommand(command);
     for (QString &argument : arguments) {
+        if (argument.startsWith(u'@')) {
+            const QJsonObject list =
+                installation.runCli({u"list"_s, u"--json"_s, u"--search"_s, argument.mid(1)}).json();
+            argument = stringField(list[u"entries"][0], "clientEntryId");
+        }
         if (const QStringList parts = argument.split(u'#'); parts.size() == 2 && !parts.first().isEmpty())
             argument = namesakeIds(installation, parts.first()).value(parts.last().toInt() - 1, argument);
     }

@@ -23,7 +23,8 @@ namespace daybook {
 /// | `lose all data` | Also removes the data folders of both devices. |
 ///
 /// In a command, SAMPLES is the folder of the import samples. NEWEST is the id of the newest entry, and SAME
-/// repeats that id. `Weight#1` is the id of the oldest tracker with that name.
+/// repeats that id. `Weight#1` is the id of the oldest tracker with that name, and `@Rent` that of the
+/// newest entry with that word.
 class ScriptRunner
 {
 public:

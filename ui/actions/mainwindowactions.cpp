@@ -124,6 +124,11 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
           createAction(window, "correctUnitAction", "", Menus::tr("Correct the &Unit…"),
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
       markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
+      splitPayment(createAction(window, "splitPaymentAction", "", Menus::tr("S&plit Payment…"),
+                                Menus::tr("Divide the selected payment among several labels"))),
+      joinPayments(
+          createAction(window, "joinPaymentsAction", "", Menus::tr("&Join as Same Payment"),
+                       Menus::tr("Keep one entry for a payment that the selected entries both record"))),
       recurringEntries(createAction(window, "recurringEntriesAction", "", Menus::tr("Recurr&ing Entries…"),
                                     Menus::tr("List entries as due on a schedule, such as the rent"))),
       labelBudgets(createAction(window, "labelBudgetsAction", "", Menus::tr("&Budgets by Label…"),
@@ -235,6 +240,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
             Menus::tr("Subtract the selected entries from the spending"));
     addKind(PaymentKind::Spending, "markAsSpendingAction", Menus::tr("&Spending"),
             Menus::tr("Add the selected entries to the spending"));
+    addKind(PaymentKind::Transfer, "markAsTransferAction", Menus::tr("&Transfer"),
+            Menus::tr("Count the selected entries neither as spending nor as income"));
 
     markAsMenu->setObjectName(u"markAsMenu"_s);
     columnsMenu->setObjectName(u"columnsMenu"_s);
@@ -309,6 +316,8 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     };
     enterDays->setEnabled(tracker.has_value());
     markAsMenu->menuAction()->setVisible(tracker && tracker->spendingField());
+    for (QAction *action : {splitPayment, joinPayments})
+        action->setVisible(tracker && traitsOf(*tracker).hasPayments);
     const bool canRecur = tracker && hasKind(TrackerKind::Amount) && !traitsOf(*tracker).hasCheckedDays &&
                           !traitsOf(*tracker).hasPortions;
     recurringEntries->setVisible(canRecur || (tracker && !tracker->recurrences.isEmpty()));
@@ -325,6 +334,9 @@ void MainWindowActions::updateForSelection(int count, const std::optional<Availa
     edit->setEnabled(count == 1 && canEdit);
     for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit, markAsMenu->menuAction()})
         action->setEnabled(count > 0 && canEdit);
+    splitPayment->setEnabled(edit->isEnabled());
+    constexpr int maxJoinedEntries = 30;
+    joinPayments->setEnabled(count > 1 && count <= maxJoinedEntries && canEdit);
     undoDeletion->setEnabled(available && available->canUndoDeletion);
     copyEntries->setEnabled(count > 0);
     retry->setEnabled(available && available->canRetry);

@@ -54,6 +54,8 @@ struct MainWindowActions
     QAction *changeLabel;
     QAction *correctUnit;
     QMenu *markAsMenu; ///< the data of each action is a PaymentKind
+    QAction *splitPayment;
+    QAction *joinPayments;
     QAction *recurringEntries;
     QAction *labelBudgets;
     QAction *prices;

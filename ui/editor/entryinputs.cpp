@@ -14,6 +14,7 @@
 #include "ui/editor/valueedit.h"
 #include "ui/editor/valueinput.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/subjects/money/paymentinputs.h"
 #include "ui/widgets/choicebuttons.h"
 
 #include <QCheckBox>
@@ -53,6 +54,8 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
       m_layout(new FlowLayout),
       m_trailingRow(new QHBoxLayout(new QWidget(this))),
       m_chooser(new SuggestionEdit),
+      m_parts(new SplitEdit([this] { return m_lookup ? m_lookup->labels(m_tracker.id) : QStringList(); })),
+      m_payment(new PaymentInputs(m_namePrefix, *m_parts)),
       m_amountSwitch(new ChoiceButtons),
       m_replacedCheckBox(new QCheckBox(tr("Meter re&placed"))),
       m_labelButtons(new ChoiceButtons),
@@ -62,6 +65,7 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     auto *mainLayout = new QVBoxLayout(this);
     mainLayout->setContentsMargins(0, 0, 0, 0);
     mainLayout->addLayout(m_layout);
+    mainLayout->addWidget(m_parts);
     mainLayout->addWidget(m_message);
     m_layout->setSpacing(fontMetrics().height() / 2);
 
@@ -69,11 +73,10 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     m_chooser->setAccessibleName(tr("Tracker"));
     m_chooser->setPlaceholderText(defaultTracker().title());
     m_layout->addWidget(createCell(m_chooser, tr("Trac&ker"), 1));
+    m_layout->addWidget(m_payment);
     m_amountSwitch->setObjectName(m_namePrefix + "AmountSwitch"_L1);
     m_amountSwitch->setAccessibleName(tr("Spending or income"));
     m_layout->addWidget(createCell(m_amountSwitch));
-    m_amountSwitch->setChoices({tr("Spending"), tr("Income")});
-    m_amountSwitch->setCurrentIndex(spendingButton);
     m_replacedCheckBox->setObjectName(m_namePrefix + "Replaced"_L1);
     m_replacedCheckBox->setMinimumHeight(m_chooser->sizeHint().height());
     m_layout->addWidget(createCell(m_replacedCheckBox));
@@ -88,8 +91,14 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     m_trailingRow->setContentsMargins(0, 0, 0, 0);
     m_trailingRow->setSpacing(m_layout->spacing());
     m_layout->addWidget(m_trailingRow->parentWidget());
+    for (QWidget *previous = m_label; QLineEdit * edit : m_parts->findChildren<QLineEdit *>())
+        setTabOrder(std::exchange(previous, edit), edit);
     updateTracker();
 
+    connect(m_payment, &PaymentInputs::changed, this, &EntryInputs::updateInputs);
+    connect(m_payment, &PaymentInputs::changed, m_message, &InlineMessage::clear);
+    connect(m_parts, &SplitEdit::edited, m_message, &InlineMessage::clear);
+    connect(m_payment, &PaymentInputs::splitStarted, this, &EntryInputs::startSplit);
     connect(m_chooser, &QLineEdit::textChanged, this, &EntryInputs::updateTracker);
     connect(m_replacedCheckBox, &QCheckBox::toggled, this, &EntryInputs::updateInputs);
     connect(m_replacedCheckBox, &QCheckBox::toggled, m_message, &InlineMessage::clear);
@@ -251,13 +260,14 @@ void EntryInputs::setTracker(const Tracker &tracker)
 void EntryInputs::setEntry(const Entry &entry)
 {
     m_entry = entry;
-    m_sourceValues = m_shownValues = entry.fields;
     const Tracker tracker = m_trackers.forId(entry.fields.trackerId);
+    m_sourceValues = m_shownValues = withEditableTransfer(tracker, entry.fields);
     m_initialTexts = {{u"tracker"_s, tracker.title()}, {u"label"_s, entry.fields.label}};
     m_tracker = tracker;
     m_fields = shownTracker().visibleFields();
     updateInputs();
     setTexts(m_initialTexts);
+    m_payment->setEntry(tracker, entry.fields);
     showEntryValues();
     int nameWidth = fontMetrics().horizontalAdvance(tracker.name);
     for (const QString &name : activeTrackerNames(m_trackers))
@@ -404,6 +414,14 @@ void EntryInputs::updateInputs()
     const bool offersReplacement = style.offersMeterReplacement || m_replacedCheckBox->isChecked();
     m_replacedCheckBox->parentWidget()->setVisible(hasMeter && offersReplacement);
 
+    const bool isTransfer = m_payment->isTransfer();
+    m_payment->setVisible(traitsOf(m_tracker).hasPayments || isTransfer || m_payment->isSplit());
+    m_label->setEnabled(!m_payment->isSplit());
+    const int direction = std::max(m_amountSwitch->currentIndex(), spendingButton);
+    m_amountSwitch->setChoices(isTransfer ? QStringList{tr("Sent"), tr("Received")}
+                                          : QStringList{tr("Spending"), tr("Income")});
+    m_amountSwitch->setCurrentIndex(direction);
+
     const std::optional<QString> incomeKey = pairedIncomeKey(shownTracker());
     m_incomeInput = nullptr;
     for (const BoundInput &bound : boundInputs()) {
@@ -412,6 +430,8 @@ void EntryInputs::updateInputs()
             m_incomeInput = bound.input;
         if (incomeKey && bound.input == m_valueInputs.constFirst())
             field.spendingSign = 1; // See withTypedSign().
+        if (isTransfer && bound.input == m_incomeInput)
+            field.name = m_fields.constFirst().name;
         bound.input->setField(field);
         bound.input->setToolTip(style.qualifiers.value(field.key));
         bound.input->lineEdit().setPlaceholderText(placeholderText(bound));
@@ -503,12 +523,20 @@ void EntryInputs::startMeterReplacement(const QString &fieldKey)
     m_oldMeterInputs[field - m_fields.cbegin()]->editor()->setFocus();
 }
 
+void EntryInputs::startSplit()
+{
+    m_payment->startSplit(m_label->text());
+    if (firstShownInput()->text().isEmpty())
+        focusFirstValue();
+}
+
 QMap<QString, QString> EntryInputs::texts() const
 {
     const QString trackerName = m_fixedTracker ? QString() : m_chooser->text();
     QMap<QString, QString> texts{{u"tracker"_s, trackerName}, {u"label"_s, m_label->text()}};
     for (const BoundInput &bound : boundInputs())
         texts[bound.name()] = bound.input->text();
+    texts.insert(m_payment->texts());
     texts.removeIf([](const QMap<QString, QString>::iterator &text) { return text.value().isEmpty(); });
     return texts;
 }
@@ -524,6 +552,7 @@ void EntryInputs::setTexts(const QMap<QString, QString> &texts)
         return texts.contains(oldMeterInputName(field.key));
     }));
     setValueTexts(texts);
+    m_payment->setTexts(texts);
     m_answered.reset();
     m_isDefaultValueDeclined = false;
     m_message->clear();
@@ -671,12 +700,18 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
         return showError(result.error().field, result.error().text);
 
     const Tracker tracker = shownTracker();
+    const auto payment = m_payment->applyTo(tracker, *result);
+    if (!payment) {
+        m_message->showError(payment.error().text);
+        (payment.error().input ? static_cast<QWidget *>(payment.error().input) : this)->setFocus();
+        return {};
+    }
     const RecordId editedId = m_entry ? m_entry->id : RecordId();
     AdjacentEntries adjacent;
     if (m_lookup)
         adjacent = m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId);
     const auto original = m_entry ? std::optional(m_entry->fields) : std::nullopt;
-    const auto checked = checkEntry(*result, tracker, adjacent, original);
+    const auto checked = checkEntry(*payment, tracker, adjacent, original);
     if (!checked && traitsOf(tracker).isMainlyNote && checked.error().kind == ErrorKind::InvalidArgument)
         return showError(u"note"_s, tr("The entry is empty. Write something first."));
     if (!checked)

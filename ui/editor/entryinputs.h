@@ -17,6 +17,8 @@ class ChoiceButtons;
 class EntryLookup;
 class FlowLayout;
 class InlineMessage;
+class PaymentInputs;
+class SplitEdit;
 class SuggestionEdit;
 class ValueInput;
 struct FieldError;
@@ -61,7 +63,7 @@ public:
     void setEntry(const Entry &entry);
 
     /// Returns the nonempty texts of the visible inputs. The keys are `tracker`, `label`,
-    /// `values.FIELD` and `replacedReadings.FIELD`.
+    /// `values.FIELD`, `replacedReadings.FIELD`, `transfer`, and those of SplitEdit::texts().
     QMap<QString, QString> texts() const;
     /// Replaces the contents of all inputs with \p texts, and hides the message.
     void setTexts(const QMap<QString, QString> &texts);
@@ -85,6 +87,8 @@ public:
     QString firstValueName() const { return boundInputs().constFirst().name(); }
     /// Shows and focuses the inputs for the last readings of the old meter.
     void startMeterReplacement(const QString &fieldKey = {});
+
+    void startSplit(); ///< Shows and focuses the inputs for the parts of a payment.
 
     void focusFirstValue();
     InlineMessage &message() const { return *m_message; }
@@ -148,6 +152,8 @@ private:
     FlowLayout *m_layout;
     QHBoxLayout *m_trailingRow; ///< holds the inputs of addInput(), which wrap together
     SuggestionEdit *m_chooser;
+    SplitEdit *m_parts;
+    PaymentInputs *m_payment;
     ChoiceButtons *m_amountSwitch;
     QCheckBox *m_replacedCheckBox;
     ChoiceButtons *m_labelButtons;

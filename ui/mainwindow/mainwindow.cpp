@@ -271,10 +271,10 @@ void MainWindow::setupUi()
                                        m_actions.copyDetails,     m_actions.syncDetails};
     auto *separator = new QAction(this);
     separator->setSeparator(true);
-    m_browser->table().addActions({m_actions.edit, m_actions.moveToTracker, m_actions.changeLabel,
-                                   m_actions.correctUnit, m_actions.markAsMenu->menuAction(),
-                                   m_actions.remove, m_actions.undoDeletion, m_actions.copyEntries,
-                                   m_actions.pasteEntries, separator});
+    m_browser->table().addActions(
+        {m_actions.edit, m_actions.moveToTracker, m_actions.changeLabel, m_actions.correctUnit,
+         m_actions.markAsMenu->menuAction(), m_actions.splitPayment, m_actions.joinPayments, m_actions.remove,
+         m_actions.undoDeletion, m_actions.copyEntries, m_actions.pasteEntries, separator});
     m_browser->table().addActions(syncActions);
     m_browser->recordList().addActions(syncActions);
     // These shortcuts apply only in the table, so that Del in a line edit deletes a character.

@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/figures/periodtext.h"
 #include "models/items/entrycolumns.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 
@@ -44,6 +45,8 @@ QString entryMemberText(const Fields &fields, const QString &name, const Tracker
         return yesOrNoText(!entry.importedRow.isNull());
     if (name == u"confirmed")
         return yesOrNoText(entry.isConfirmed);
+    if (name == u"parts")
+        return entry.parts.isEmpty() ? QString() : labelsText(tracker, entry, locale);
     if (name != u"values")
         return formatFieldValue(fields.value(name), locale);
     return (QStringList{readingsText(tracker, entry, locale)} + otherValueTexts(tracker, entry, locale))
@@ -104,6 +107,7 @@ QString recordFieldTitle(const Collection &collection, const QString &name)
                                         {u"period"_s, EntryText::tr("Recurring entry for")},
                                         {u"importedRow"_s, EntryText::tr("Paired with an imported row")},
                                         {u"payee"_s, EntryText::tr("Payee")},
+                                        {u"parts"_s, EntryText::tr("Parts")},
                                         {u"confirmed"_s, EntryText::tr("Confirmed as correct")},
                                         {u"terms"_s, EntryText::tr("Entry and schedule")},
                                         {u"until"_s, EntryText::tr("Until")},

@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/figures/periodtext.h"
 #include "models/figures/targettext.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerrecord.h"
@@ -367,8 +368,9 @@ QString ruleMemberText(const Fields &rule, const QString &name, const Tracker &t
             lines += periodText({days}, locale);
     } else {
         for (const Recurrence::Term &term : decoded.terms)
-            lines += commaSeparated({formatValues(tracker, term.entry, locale), term.entry.label,
-                                     term.entry.note.simplified(), scheduleText(term.schedule, locale),
+            lines += commaSeparated({formatValues(tracker, term.entry, locale),
+                                     labelsText(tracker, term.entry, locale), term.entry.note.simplified(),
+                                     scheduleText(term.schedule, locale),
                                      periodText({{term.next({}), {}}}, locale)});
     }
     return lines.join(u'\n');

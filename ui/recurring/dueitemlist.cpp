@@ -5,6 +5,7 @@
 #include "models/items/entrycolumns.h"
 #include "models/subjects/medication/dosetext.h"
 #include "models/subjects/medication/medication.h"
+#include "models/subjects/money/splitpayment.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
@@ -231,7 +232,7 @@ QList<DueItemList::Row> DueItemList::doseRows(const Tracker &tracker)
 DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)
 {
     const Tracker tracker = m_state.trackers().forId(item.entry.trackerId);
-    QStringList parts{item.entry.note.simplified(), item.entry.label,
+    QStringList parts{item.entry.note.simplified(), labelsText(tracker, item.entry, locale()),
                       readingsText(tracker, item.entry, locale()), dayText(item.day(), today, locale())};
     const auto run = [this, item](Command command) {
         return [this, item, command] { Q_EMIT commandChosen(command, {item}); };

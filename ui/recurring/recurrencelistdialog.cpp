@@ -2,6 +2,7 @@
 
 #include "models/calendar/datetimeformat.h"
 #include "models/items/entrycolumns.h"
+#include "models/subjects/money/splitpayment.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/widgets/controls.h"
 #include "ui/widgets/screenfitter.h"
@@ -69,7 +70,7 @@ void RecurrenceListDialog::setRules(const Tracker &tracker, const QList<Recurren
     for (const Recurrence &rule : std::as_const(m_rules)) {
         const QList<Recurrence::Term> terms = rule.upcomingTerms(today);
         const auto &[entry, schedule, from] = terms.first();
-        QStringList description{entry.note.simplified(), entry.label};
+        QStringList description{entry.note.simplified(), labelsText(tracker, entry, locale())};
         for (const Recurrence::Term &later : terms.sliced(1))
             description +=
                 tr("From %1: %2")

@@ -1,10 +1,12 @@
 #include "ui/report/reporttables.h"
 
 #include "models/calendar/datetimeformat.h"
+#include "models/entry/paymentshares.h"
 #include "models/figures/figurebuilder.h"
 #include "models/figures/numbertext.h"
 #include "models/figures/targettext.h"
 #include "models/statistics/readings/fieldscale.h"
+#include "models/subjects/money/splitpayment.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
 #include "ui/chart/chartdata.h"
@@ -228,7 +230,9 @@ static PageTable entryListTable(const ReportSection &section, bool includesNotes
         const TrackerField &field = fields.at(index);
         const auto value = section.entries[row].value(field.key);
         if (!value)
-            return {};
+            return {index == 0 && isTransfer(section.entries[row])
+                        ? formatValues(tracker, section.entries[row], locale)
+                        : QString()};
         const std::optional<Rational> converted = field.toDisplay(value);
         if (!converted)
             return {formatValue(field, *value, locale)};
@@ -271,14 +275,16 @@ static PageTable entryListTable(const ReportSection &section, bool includesNotes
         }
     }
     static const QRegularExpression spaces(uR"([^\S\n]+)"_s);
-    const auto addTextColumn = [&](const QString &title, QString EntryFields::*text) {
+    const auto addTextColumn = [&](const QString &title, const auto &text) {
         if (std::ranges::all_of(section.entries, &QString::isEmpty, text))
             return;
         table.columns.append({title});
         for (qsizetype row = 0; row < table.rows.size(); ++row)
-            table.rows[row].append({(section.entries[row].*text).trimmed().replace(spaces, u" "_s)});
+            table.rows[row].append(
+                {std::invoke(text, section.entries[row]).trimmed().replace(spaces, u" "_s)});
     };
-    addTextColumn(ReportTables::tr("Label"), &EntryFields::label);
+    addTextColumn(ReportTables::tr("Label"),
+                  [&](const EntryFields &entry) { return labelsText(tracker, entry, locale); });
     if (includesNotes)
         addTextColumn(ReportTables::tr("Note"), &EntryFields::note);
     return table;

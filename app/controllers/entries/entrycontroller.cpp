@@ -2,6 +2,7 @@
 
 #include "models/store/bulkeditor.h"
 #include "models/store/entryqueries.h"
+#include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
@@ -57,6 +58,12 @@ EntryController::EntryController(const ControllerContext &context)
     for (const QList<QAction *> kinds = context.actions.markAsMenu->actions(); const QAction *action : kinds)
         connect(action, &QAction::triggered, this,
                 [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
+    connect(context.actions.joinPayments, &QAction::triggered, this, &EntryController::joinPayments);
+    connect(context.actions.splitPayment, &QAction::triggered, this, [this] {
+        m_context.actions.edit->trigger();
+        if (m_editor)
+            m_editor->inputs().startSplit();
+    });
     connect(&context.store, &EntryStore::recordsChanged, this, &EntryController::withdrawLabelOffer);
 }
 
@@ -349,6 +356,18 @@ void EntryController::setPaymentKind(PaymentKind kind)
             return BulkEditor(target).setPaymentKind(ids, tracker, kind);
         },
         markedPaymentsText(kind, count));
+}
+
+void EntryController::joinPayments()
+{
+    const Result<Entry> joined = BulkEditor(m_context.store).joinPayments(m_browser.table().selectedIds());
+    if (!joined && joined.error().kind == ErrorKind::InvalidArgument)
+        return m_context.message.showWarning(joined.error().detail);
+    if (!joined)
+        return void(m_context.edits.reportIfFailed(joined.error()));
+    m_context.message.showUndoable(
+        tr("The entries are now one payment: %1.")
+            .arg(formatValues(m_context.pages.currentTracker(), joined->fields, QLocale())));
 }
 
 void EntryController::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)

@@ -3,6 +3,7 @@
 #include "models/calendar/datetimeformat.h"
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
+#include "models/export/formats/paymentcolumns.h"
 #include "models/tracker/valuetext.h"
 
 #include <QRegularExpression>
@@ -70,7 +71,7 @@ QList<std::pair<QString, QString>> SpreadsheetFormatter::valuesOf(const EntryFie
     }
     for (const EntryValues others = tracker.undefinedValues(entry);
          const auto &[key, value] : others.asKeyValueRange())
-        add({key, key, value.unit}, key, value);
+        add({key, key, value.unit}, key == transferKey ? transferColumnName : key, value);
     return values;
 }
 
@@ -97,6 +98,7 @@ void SpreadsheetFormatter::addColumnsFor(const QList<Record> &entries)
                 m_valueTitles.insert(position, value->first);
             position = m_valueTitles.indexOf(value->first);
         }
+        m_hasPartsColumn |= !fields.parts.isEmpty();
         m_hasZoneColumn |= !zoneOf(fields.recordedAt).isEmpty();
         for (const Field &field : additionalEntryFields()) {
             if (entry.fields.contains(field.name) && !m_textFields.contains(field.name))
@@ -111,6 +113,8 @@ QByteArray SpreadsheetFormatter::header() const
         QStringList{fieldTitle(u"date"_s), fieldTitle(u"time"_s), fieldTitle(u"tracker"_s)} + m_valueTitles;
     for (const QStringList names = m_textFields + QStringList(u"note"_s); const QString &name : names)
         titles += fieldTitle(name);
+    if (m_hasPartsColumn)
+        titles += partsColumnName;
     if (m_hasZoneColumn)
         titles += u"UTC offset"_s;
     std::ranges::transform(titles, titles.begin(), escapeFormula);
@@ -137,6 +141,8 @@ QByteArray SpreadsheetFormatter::format(const QList<Record> &entries) const
         for (const QString &name : m_textFields)
             cells += toCsvCell(record.fields.value(name), m_locale);
         cells += escapeFormula(entry.note);
+        if (m_hasPartsColumn)
+            cells += escapeFormula(partsCell(entry.parts));
         if (m_hasZoneColumn)
             cells += zoneOf(entry.recordedAt);
         text += toCsvRow(cells, m_separator).toUtf8();

@@ -35,6 +35,7 @@ private:
     bool m_keepsMilliseconds = false;
     QStringList m_valueTitles;
     QStringList m_textFields;
+    bool m_hasPartsColumn = false;
     bool m_hasZoneColumn = false;
     mutable TimeResolver m_localZone;
 };

@@ -1,5 +1,6 @@
 #include "models/import/planning/columnsummary.h"
 
+#include "models/export/formats/paymentcolumns.h"
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/table.h"
 #include "models/import/profile/runningbalance.h"
@@ -228,6 +229,9 @@ QList<ColumnSummary> summarizeColumns(const Table &table)
         groups += names.count(names[i]) > 1 && table.header.count(table.header[i]) == 1 ? part : QString();
         summarizers.emplace_back(groups.last().isEmpty() ? table.header[i] : names[i], table.separator);
     }
+    QList<bool> isPaymentColumn; // RowParser reads these columns, so they must get no role.
+    for (const QString &title : table.header)
+        isPaymentColumn += title == partsColumnName || transferColumnUnit(title);
     // An odd step avoids that the sample has only one of several alternating series.
     const qsizetype step = table.rowCount() / minSampleSize * 2 + 1;
     for (qsizetype index = 0; index < table.rowCount(); ++index) {
@@ -238,7 +242,7 @@ QList<ColumnSummary> summarizeColumns(const Table &table)
         // A date on its own line is no evidence that the other columns have gaps.
         const bool isAlone = row.isTooWide || (row.filledCount() == 1 && !row.cell(0).isEmpty());
         for (qsizetype i = 0; i < (isAlone ? 1 : summarizers.size()); ++i)
-            summarizers[i].add(row.cell(i), index % step == 0);
+            summarizers[i].add(isPaymentColumn[i] ? QStringView() : row.cell(i), index % step == 0);
     }
     QList<ColumnSummary> summaries;
     for (ColumnSummarizer &summarizer : summarizers)

@@ -207,9 +207,9 @@ void ProfileReader::readRow(qint32 index)
 
     QVarLengthArray<CellValues, 2> values(times.size());
     Fields firstTexts; // An invalid text is reported below.
-    const bool hasNote =
-        m_profile.importsNotes && (m_parser.readTexts(row, m_parser.layouts().first(), firstTexts) ||
-                                   !firstTexts.get<QString>(u"note"_s).isEmpty());
+    const bool hasNote = m_profile.importsNotes &&
+                         (m_parser.readTexts(row, m_parser.layouts().first(), firstTexts) ||
+                          !firstTexts.get<QString>(u"note"_s).isEmpty() || firstTexts.contains(u"values"_s));
     const auto isFilled = [&](qsizetype i) { return hasAnyValue(values[i]) || (i == 0 && hasNote); };
     for (qsizetype i = 0; i < times.size(); ++i) {
         const EntryLayout &layout = m_parser.layouts()[i];

@@ -2,6 +2,7 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
+#include "models/export/formats/paymentcolumns.h"
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/unitspelling.h"
 #include "sync/internal/text.h"
@@ -102,6 +103,11 @@ RowParser::RowParser(const Table &table, const ImportProfile &profile)
         layout.fields.resize(fieldRules(layout.series).size());
     for (const RowFilter &filter : profile.filters)
         m_filterColumns += table.header.indexOf(filter.header);
+    for (int column = 0; profile.importsNotes && column < table.header.size(); ++column) {
+        if (const auto unit = transferColumnUnit(table.header[column]);
+            unit || table.header[column] == partsColumnName)
+            m_paymentRules.append({.column = column, .unit = unit});
+    }
 }
 
 QStringView RowParser::cell(const CsvRow &row, const ColumnRule *rule) const
@@ -281,6 +287,26 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
             payees += text.simplified();
             fields.set(u"payee"_s, payees.join(u" · "_s));
         }
+    }
+    return readPaymentColumns(row, fields);
+}
+
+std::optional<RowParser::CellError> RowParser::readPaymentColumns(const CsvRow &row, Fields &fields) const
+{
+    for (const ColumnRule &rule : m_paymentRules) {
+        const QStringView text = row.cell(rule.column);
+        if (text.isEmpty())
+            continue;
+        const auto transfer = rule.unit ? parseQuantity(text, m_decimalPoint) : std::nullopt;
+        const auto parts = rule.unit
+                               ? std::nullopt
+                               : parsePartsCell(removeUnstorableCharacters(unescapeFormula(text.toString())));
+        if (transfer)
+            fields.set(u"values"_s, encodeEntryValues({{transferKey, {transfer->value, *rule.unit}}}));
+        else if (parts)
+            fields.set(u"parts"_s, Fields(EntryFields{.parts = *parts}).value(u"parts"_s));
+        else
+            return CellError{SkippedRow::Reason::InvalidValue, &rule};
     }
     return {};
 }

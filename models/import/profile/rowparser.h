@@ -64,6 +64,7 @@ public:
 
 private:
     bool readValue(const CsvRow &row, const ColumnRule &rule, std::optional<CellValue> &value) const;
+    std::optional<CellError> readPaymentColumns(const CsvRow &row, Fields &fields) const;
 
     const Table &m_table;
     const ImportProfile &m_profile;
@@ -71,6 +72,7 @@ private:
     QList<EntryLayout> m_layouts;
     QHash<QString, QList<int>> m_fieldRules;
     QList<qsizetype> m_filterColumns;
+    QList<ColumnRule> m_paymentRules; ///< see paymentcolumns.h; only a rule for transfers has a unit
 };
 
 } // namespace daybook

@@ -109,6 +109,17 @@ EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKi
     return withPayment(tracker, std::move(entry), *payment);
 }
 
+EntryFields withEditableTransfer(const Tracker &tracker, const EntryFields &entry)
+{
+    const auto payment = paymentOf(tracker, entry);
+    if (!payment || payment->kind != PaymentKind::Transfer)
+        return entry;
+    if (!payment->isReceived)
+        return withPaymentKind(tracker, entry, PaymentKind::Spending);
+    return withPaymentKind(tracker, entry,
+                           pairedIncomeKey(tracker) ? PaymentKind::Income : PaymentKind::Refund);
+}
+
 EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment &payment)
 {
     const TrackerField &spending = *tracker.spendingField();

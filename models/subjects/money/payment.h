@@ -37,6 +37,9 @@ QString descriptionWords(const QString &text);
 /// or if \p tracker has no field for \p kind. A transfer keeps the direction of the payment.
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);
 
+/// Returns a transfer as the spending, income or refund in its direction, so that the inputs of \p tracker
+/// can edit it. withPaymentKind() reverses this. Returns any other \p entry unchanged.
+EntryFields withEditableTransfer(const Tracker &tracker, const EntryFields &entry);
 /// Returns \p entry with \p payment instead of its money, or unchanged if \p tracker has no field for income.
 EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment &payment);
 
