@@ -45,6 +45,8 @@ add_library(daybook_ui STATIC ${subject_sources}
   editor/entryinputs.cpp editor/entryinputs.h
   editor/entrylookup.h
   editor/entryvalidation.cpp editor/entryvalidation.h
+  editor/paymentinputs.cpp editor/paymentinputs.h
+  editor/splitedit.cpp editor/splitedit.h
   editor/suggestionedit.cpp editor/suggestionedit.h
   editor/timestampedit.cpp editor/timestampedit.h
   editor/trackerdialog.cpp editor/trackerdialog.h

@@ -26,6 +26,7 @@
 #include "ui/subjects/habit/habitcalendar.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QListWidget>
@@ -830,6 +831,31 @@ private Q_SLOTS:
         m_home->type(u"30\n"_s);
         WAIT_COMPARE(m_home->figures({u"stock"_s}), u"30 × 50 mg"_s);
         WAIT_VERIFY(visibleChildren<QLabel>(m_home->window(), "dueText").isEmpty());
+    }
+
+    void transferAndSplitAreTypedAndJoined()
+    {
+        m_home->createTracker(u"money"_s);
+        childNamed<QCheckBox>(m_home->window(), "quickEntryTransfer")->click();
+        m_home->type(u"500\n"_s);
+        m_home->type(u"83.60"_s);
+        childNamed<QCheckBox>(m_home->window(), "quickEntrySplit")->click();
+        m_home->type(u"Food\t61.10\tHome\t20\n"_s);
+        QCOMPARE(m_home->trackers(), u"Money 1"_s); // The parts do not add up.
+        QCOMPARE(m_home->focusWidget()->objectName(), u"splitAmount2"_s);
+        m_home->replaceText(u"22.50\n"_s);
+        QCOMPARE(m_home->store().entries()->first().fields.parts.value(u"Home"_s), number("22.5"));
+        m_home->type(u"85\n"_s);
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$168.60"_s);
+        WAIT_COMPARE(m_home->tableValues(), u"85.00 83.60 → 500.00"_s);
+
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::SHIFT | Qt::Key_Down);
+        m_home->trigger("joinPaymentsAction");
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$85.00"_s);
+        m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$168.60"_s);
     }
 
     void budgetHasIncomeAndRecurringRent()

@@ -10,11 +10,11 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/editor/paymentinputs.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/editor/valueinput.h"
 #include "ui/presentation/entrytext.h"
-#include "ui/subjects/money/paymentinputs.h"
 #include "ui/widgets/choicebuttons.h"
 
 #include <QCheckBox>

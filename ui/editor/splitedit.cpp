@@ -1,4 +1,4 @@
-#include "ui/subjects/money/splitedit.h"
+#include "ui/editor/splitedit.h"
 
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/flowlayout.h"

@@ -1,4 +1,4 @@
-#include "ui/subjects/money/paymentinputs.h"
+#include "ui/editor/paymentinputs.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/subjects/money/splitedit.h"
+#include "ui/editor/splitedit.h"
 
 class QCheckBox;
 
