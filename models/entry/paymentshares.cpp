@@ -2,6 +2,12 @@
 
 namespace daybook {
 
+Decimal shareAmount(qint64 thousandths)
+{
+    const auto amount = Decimal::fromThousandths(thousandths);
+    return amount ? *amount : Decimal();
+}
+
 QList<PaymentShare> sharesOf(qint64 thousandths, const PaymentParts &parts, const QString &label)
 {
     const qint64 sign = thousandths < 0 ? -1 : 1;

@@ -20,6 +20,9 @@ struct PaymentShare
     bool operator==(const PaymentShare &) const = default;
 };
 
+/// Converts the \p thousandths of a share. The result is 0 if they exceed the range of a Decimal.
+Decimal shareAmount(qint64 thousandths);
+
 /// Divides the amount \p thousandths into \p parts, followed by any remainder, which has \p label. The shares
 /// add up to the amount. See "Split payments" in trackers.md.
 QList<PaymentShare> sharesOf(qint64 thousandths, const PaymentParts &parts, const QString &label);

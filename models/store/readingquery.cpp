@@ -169,7 +169,7 @@ Result<void> addDueItemsToLabels(const RecordReader &reader, const Tracker &trac
             continue;
         for (const auto shares = sharesOf(value->number.thousandths(), entry.parts, entry.label);
              const PaymentShare &share : shares) {
-            const Quantity due{Decimal::fromThousandths(share.thousandths).value_or(Decimal()), value->unit};
+            const Quantity due{shareAmount(share.thousandths), value->unit};
             for (LabelTotal &total : statistics.labels) {
                 if (total.budget && foldCase(total.label) == foldCase(share.label))
                     total.budget->due = total.budget->due + field.spentIn(*field.toDisplay(due));

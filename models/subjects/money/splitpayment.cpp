@@ -17,8 +17,6 @@ struct SplitPayment
     Q_DECLARE_TR_FUNCTIONS(SplitPayment)
 };
 
-Decimal partAmount(qint64 thousandths) { return Decimal::fromThousandths(thousandths).value_or(Decimal()); }
-
 /// Returns the spelling of \p label that \p amounts uses.
 QString spellingIn(const QMap<QString, qint64> &amounts, const QString &label)
 {
@@ -36,7 +34,7 @@ void setLabelAmounts(EntryFields &entry, QMap<QString, qint64> amounts)
     entry.label = amounts.size() == 1 ? amounts.firstKey() : QString();
     for (const auto &[label, thousandths] : amounts.asKeyValueRange()) {
         if (amounts.size() > 1 && !label.isEmpty())
-            entry.parts.insert(label, partAmount(thousandths));
+            entry.parts.insert(label, shareAmount(thousandths));
     }
 }
 
@@ -87,7 +85,7 @@ Result<EntryFields, SplitProblem> withParts(const Tracker &tracker, EntryFields 
     const qint64 missing = payment->amount.thousandths() - sum;
     if (rest >= 0 ? missing < 0 : missing != 0) {
         const auto money = [&](qint64 thousandths) {
-            return formatQuantity(*tracker.spendingField(), {partAmount(thousandths), payment->currency},
+            return formatQuantity(*tracker.spendingField(), {shareAmount(thousandths), payment->currency},
                                   locale);
         };
         const QString text =
@@ -112,7 +110,7 @@ QList<TypedPart> typedPartsOf(const Tracker &tracker, const EntryFields &entry)
     const Decimal amount = paymentOf(tracker, entry).value_or(Payment()).amount;
     for (const auto shares = sharesOf(amount.thousandths(), entry.parts, entry.label);
          const PaymentShare &share : shares)
-        parts.append({share.label, partAmount(share.thousandths)});
+        parts.append({share.label, shareAmount(share.thousandths)});
     return parts;
 }
 
