@@ -391,8 +391,8 @@ QString transferText(const Quantity &transfer, const QLocale &locale)
         .key = transferKey, .unit = transfer.unit, .decimals = currencyDecimals(transfer.unit)};
     const Rational amount = Rational(transfer.number).abs();
     const QString text = transfer.number < Decimal()
-                             ? QCoreApplication::translate("ValueText", "%1 transferred in")
-                             : QCoreApplication::translate("ValueText", "%1 transferred out");
+                             ? QCoreApplication::translate("ValueText", "%1 (incoming transfer)")
+                             : QCoreApplication::translate("ValueText", "%1 (outgoing transfer)");
     return text.arg(withUnit(formatValue(field, amount, locale), field.unit, locale));
 }
 

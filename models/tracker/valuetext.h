@@ -30,7 +30,7 @@ QString withUnit(const QString &number, const QString &unit, const QLocale &loca
 /// unit share it. Both lists have the same length, and empty numbers are skipped.
 QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers, const QLocale &locale = {});
 
-/// Returns a text such as `€500.00 transferred out` for \p transfer, the value of a transferKey.
+/// Returns a text such as `€500.00 (outgoing transfer)` for \p transfer, the value of a transferKey.
 QString transferText(const Quantity &transfer, const QLocale &locale);
 /// Formats the visible and the Tracker::undefinedValues() of \p entry with joinValues().
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale = {});

@@ -23,25 +23,25 @@ private Q_SLOTS:
         row("a transfer counts on neither side", R"x(
             A: add Money 40 --label Food
             A: add Money /2000
-            A: add Money /300 --as transfer => 300.00 € transferred in
-            A: add Money 500 --as transfer => 500.00 € transferred out
-            A: edit NEWEST 450 => 450.00 € transferred out
+            A: add Money /300 --as transfer => 300.00 € .incoming transfer
+            A: add Money 500 --as transfer => 500.00 € .outgoing transfer
+            A: edit NEWEST 450 => 450.00 € .outgoing transfer
             sync
-            AB: stats Money => Spending 40.00 €.*Income 2,?000.00 €
+            AB: stats Money => Balance \+1960.00 €
             B: edit NEWEST --as spending
-            B: stats Money => Spending 490.00 €)x");
+            B: stats Money => 490.00 Income \()x");
         row("a split has a remainder after its amount has changed", R"x(
             A: add Money 83.60 --split Food=61.10 --split Home
             sync
             B: edit NEWEST 86.50
             A: edit NEWEST --note Bigmart
             sync
-            AB: list => Food 61.10 · Home 22.50 · no label 2.90
-            AB: stats Money => Spending 86.50 €
-            AB: stats Money --label home => Spending 22.50 €
-            AB: list --search bigmart --label HOME => 22.50
+            AB: show @Bigmart => Parts: Food 61.10 · Home 22.50 · no label 2.90
+            AB: stats Money => 86.50 Income \(
+            AB: stats Money --label home => 22.50 Income \(
+            AB: list --search bigmart --label HOME => 1 entry found.*22.50
             A: edit NEWEST --label Food
-            A: stats Money --label Food => Spending 86.50 €)x");
+            A: stats Money --label Food => 86.50 Income \()x");
         row("parts must add up", R"x(
             A exits 2: add Money 80 --split Food=61.10 --split Home=22.50 => 83.60 €, which is 3.60 € more
             A exits 2: add Money 90 --split Food=61.10 --split Home=22.50 => 6.40 € less
@@ -51,14 +51,14 @@ private Q_SLOTS:
         row("a refund reduces each of its labels", R"x(
             A: add Money 100 --split Food=70 --split Home=30
             A: add Money -10 --split Food=4 --split Home=6
-            A: stats Money --label Home => Spending 24.00 €)x");
+            A: stats Money --label Home => 24.00 Income \()x");
         row("a rule repeats a transfer and a split", R"x(
             A: recurring add Money 200 --on 1 --from 2026-02-01 --as transfer --note Savings
             A: recurring add Money 950 --on 1 --from 2026-02-01 --split Rent=800 --split Heating --note Flat
             sync
             B: due add --all
-            B: stats Money => Spending 950.00 €
-            B: stats Money --label Heating => Spending 150.00 €)x");
+            B: stats Money => 950.00 Income \(
+            B: stats Money --label Heating => 150.00 Income \()x");
         for (const char *move :
              {"export FOLDER/all.csv", "export FOLDER/all.json", "export FOLDER/all.csv --spreadsheet"}) {
             row(move,
@@ -71,7 +71,8 @@ private Q_SLOTS:
                 A: list --json => ^(?!(.*clientEntryId){4})
                 lose all data
                 A: import %2 --accept
-                A: list => 300.00 € transferred in.*500.00 € transferred out.*83.60 €.*Food 61.10 · Home 22.50)x")
+                A: list => 300.00 € .incoming transfer.*500.00 € .outgoing transfer.*83.60 €
+            A: show @Food => Parts: Food 61.10 · Home 22.50 Sync)x")
                                .arg(QString::fromUtf8(move), QString::fromUtf8(move).section(u' ', 1, 1))));
         }
         row("a merge and a backup keep transfers and splits", R"x(
@@ -82,7 +83,8 @@ private Q_SLOTS:
             A: backup FOLDER/all.daybook
             lose all data
             A: restore FOLDER/all.daybook --from-other-account
-            A: list Home => 500.00 € transferred out.*83.60 €.*Food 61.10 · Home 22.50)x");
+            A: list Home => 500.00 € .outgoing transfer.*83.60 €
+            A: show @Food => Parts: Food 61.10 · Home 22.50 Sync)x");
         row("a joined payment has the amount of its row and the typed texts", R"x(
             file bank.csv: Date,Description,Amount (EUR)|2026-02-16,RISTORANTE ROMA,-58.00|2026-02-17,BAKERY,-3.00
             A: import FOLDER/bank.csv --tracker Money --accept
@@ -91,7 +93,7 @@ private Q_SLOTS:
             sync
             B: import FOLDER/bank.csv --tracker Money --accept
             sync
-            AB: list => ^(?!.*ROMA).*58.00 € Dining Birthday$
+            AB: list => ^(?!.*ROMA).*58.00 € .Dining. Birthday$
             A: add Money /3 --note Back
             A exits 2: join @Back @BAKERY => mark both as a transfer)x");
         row("typed parts are joined with their row", R"x(
@@ -100,8 +102,8 @@ private Q_SLOTS:
             A: add Money 61.10 --label Food --note Fruit --at 2026-02-01
             A: add Money 22.50 --label Home --note Soap --at 2026-02-01
             A: join @Fruit @Soap @BIGMART
-            A: list => Food 61.10 · Home 22.50 · no label 2.90
-            A: stats Money => Spending 89.50 €)x");
+            A: show @Soap => Parts: Food 61.10 · Home 22.50 · no label 2.90
+            A: stats Money => 89.50 Income \()x");
     }
 
     void followsScript()

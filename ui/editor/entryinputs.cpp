@@ -98,6 +98,7 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     connect(m_payment, &PaymentInputs::changed, this, &EntryInputs::updateInputs);
     connect(m_payment, &PaymentInputs::changed, m_message, &InlineMessage::clear);
     connect(m_parts, &SplitEdit::edited, m_message, &InlineMessage::clear);
+    connect(m_payment, &PaymentInputs::transferClicked, this, &EntryInputs::focusFirstValue);
     connect(m_payment, &PaymentInputs::splitStarted, this, &EntryInputs::startSplit);
     connect(m_chooser, &QLineEdit::textChanged, this, &EntryInputs::updateTracker);
     connect(m_replacedCheckBox, &QCheckBox::toggled, this, &EntryInputs::updateInputs);

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 PaymentInputs::PaymentInputs(const QString &namePrefix, SplitEdit &parts, QWidget *parent)
     : QWidget(parent),
-      m_transfer(new QCheckBox(tr("Trans&fer"))),
+      m_transfer(new QCheckBox(tr("Tran&sfer"))),
       m_split(new QCheckBox(tr("S&plit"))),
       m_parts(parts)
 {
@@ -33,6 +33,7 @@ PaymentInputs::PaymentInputs(const QString &namePrefix, SplitEdit &parts, QWidge
             Q_EMIT changed();
         });
     }
+    connect(m_transfer, &QCheckBox::clicked, this, &PaymentInputs::transferClicked);
     connect(m_split, &QCheckBox::clicked, this, [this](bool isChecked) {
         if (isChecked)
             Q_EMIT splitStarted();

@@ -28,7 +28,8 @@ public:
     Result<EntryFields, SplitEdit::Problem> applyTo(const Tracker &tracker, EntryFields entry) const;
 
 Q_SIGNALS:
-    void changed();      ///< Emitted after isTransfer() or isSplit() has changed.
+    void changed(); ///< Emitted after isTransfer() or isSplit() has changed.
+    void transferClicked();
     void splitStarted(); ///< Emitted after the user has checked Split.
 
 private:
