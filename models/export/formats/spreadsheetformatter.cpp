@@ -70,8 +70,13 @@ QList<std::pair<QString, QString>> SpreadsheetFormatter::valuesOf(const EntryFie
         add(field, name + replacedMeterSuffix, entry.replacedReading(field.key));
     }
     for (const EntryValues others = tracker.undefinedValues(entry);
-         const auto &[key, value] : others.asKeyValueRange())
-        add({key, key, value.unit}, key == transferKey ? transferColumnName : key, value);
+         const auto &[key, value] : others.asKeyValueRange()) {
+        if (key == transferKey)
+            add({.key = key, .unit = value.unit, .decimals = currencyDecimals(value.unit)},
+                transferColumnName, value);
+        else
+            add({key, key, value.unit}, key, value);
+    }
     return values;
 }
 

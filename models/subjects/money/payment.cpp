@@ -38,7 +38,8 @@ std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entr
     qint64 income = 0;
     for (const QStringList keys = incomeKeys(tracker); const QString &key : keys)
         income += amountOf(key);
-    const qint64 sent = amountOf(transferKey);
+    // An amount that Daybook 3.0 has added to a transfer counts in the figures, so it takes precedence.
+    const qint64 sent = spent == 0 && income == 0 ? amountOf(transferKey) : 0;
     const auto amount = Decimal::fromThousandths(std::abs(spent) + income + std::abs(sent));
     if (!amount || income < 0 || int(spent != 0) + int(income != 0) + int(sent != 0) != 1 ||
         currencies.size() != 1)
