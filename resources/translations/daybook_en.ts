@@ -629,6 +629,13 @@
             <numerusform>Label %Ln other payments to “%1” as “%2”?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as transfers.</source>
+        <translation>
+            <numerusform>%Ln entry marked as a transfer.</numerusform>
+            <numerusform>%Ln entries marked as transfers.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ExportScopeDialog</name>

@@ -1166,6 +1166,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>%1, above the range</source>
         <translation>%1, 범위 초과</translation>
     </message>
+    <message>
+        <source>Transfer</source>
+        <translation>이체</translation>
+    </message>
 </context>
 <context>
     <name>EntryStyle</name>
@@ -1275,6 +1279,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Payee</source>
         <translation>거래처</translation>
+    </message>
+    <message>
+        <source>Parts</source>
+        <translation>항목</translation>
     </message>
 </context>
 <context>
@@ -3612,6 +3620,30 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Skip a range of days, or resume the habit</source>
         <translation>일정 기간을 건너뛰거나 습관을 재개합니다</translation>
     </message>
+    <message>
+        <source>S&amp;plit Payment…</source>
+        <translation>결제 나누기(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Divide the selected payment among several labels</source>
+        <translation>선택한 결제를 여러 라벨로 나눕니다</translation>
+    </message>
+    <message>
+        <source>&amp;Join as Same Payment</source>
+        <translation>같은 결제로 합치기(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Keep one entry for a payment that the selected entries both record</source>
+        <translation>같은 결제를 기록한 항목들을 하나의 기록으로 합칩니다</translation>
+    </message>
+    <message>
+        <source>&amp;Transfer</source>
+        <translation>이체(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Count the selected entries neither as spending nor as income</source>
+        <translation>선택한 기록을 지출에도 수입에도 포함하지 않습니다</translation>
+    </message>
 </context>
 <context>
     <name>MeterSubject</name>
@@ -5138,6 +5170,57 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>SplitPayment</name>
+    <message>
+        <source>The typed entries cannot be parts of one payment. Select other entries.</source>
+        <translation>직접 입력한 기록들은 한 결제의 항목이 될 수 없습니다. 다른 기록을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Only spending or a refund can be split. Enter its whole amount, or remove the parts.</source>
+        <translation>지출이나 환불만 나눌 수 있습니다. 전체 금액을 입력하거나 항목을 지우세요.</translation>
+    </message>
+    <message>
+        <source>A payment can have at most %1 parts.</source>
+        <translation>한 결제는 최대 %1개 항목으로 나눌 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A label can have at most %1 characters.</source>
+        <translation>라벨은 최대 %1자까지 입력할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Enter the amount of this part. Only one part can take the rest.</source>
+        <translation>이 항목의 금액을 입력하세요. 나머지는 한 항목에만 배정할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The parts add up to %1, which is %2 less than the payment. Correct an amount, or add a part for the rest.</source>
+        <translation>항목의 합계가 %1(으)로, 결제 금액보다 %2 적습니다. 금액을 고치거나 나머지 항목을 추가하세요.</translation>
+    </message>
+    <message>
+        <source>The parts add up to %1, which is %2 more than the payment. Correct an amount.</source>
+        <translation>항목의 합계가 %1(으)로, 결제 금액보다 %2 많습니다. 금액을 고치세요.</translation>
+    </message>
+    <message>
+        <source>no label</source>
+        <translation>라벨 없음</translation>
+    </message>
+    <message>
+        <source>Select two payments of one tracker.</source>
+        <translation>한 트래커의 결제 두 건을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>One payment was sent, and the other was received. If they are the two sides of a transfer, mark both as a transfer.</source>
+        <translation>하나는 보낸 돈이고 다른 하나는 받은 돈입니다. 한 이체의 양쪽이라면 둘 다 이체로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>Select two payments, or one imported payment and its typed parts.</source>
+        <translation>결제 두 건을 선택하거나, 가져온 결제 한 건과 직접 입력한 그 항목들을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The notes are too long for one entry. Shorten one of them.</source>
+        <translation>메모가 한 기록에 담기에 너무 깁니다. 하나를 줄이세요.</translation>
+    </message>
+</context>
+<context>
     <name>Subject</name>
     <message>
         <source>Health</source>
@@ -5916,6 +5999,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Refund of %1</source>
         <translation>%1 환불</translation>
+    </message>
+    <message>
+        <source>%1 (incoming transfer)</source>
+        <translation>%1 (받은 이체)</translation>
+    </message>
+    <message>
+        <source>%1 (outgoing transfer)</source>
+        <translation>%1 (보낸 이체)</translation>
     </message>
 </context>
 <context>
@@ -8109,6 +8200,16 @@ Write above and press Ctrl+Enter.</source>
         <source>The other payments to “%1” were labeled as “%2”.</source>
         <translation>거래처가 “%1”인 다른 결제에 “%2” 라벨을 지정했습니다.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as transfers.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 이체로 표시했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The entries are now one payment: %1.</source>
+        <translation>기록을 하나의 결제로 합쳤습니다: %1.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -8221,6 +8322,14 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>The entry is empty. Write something first.</source>
         <translation>기록이 비어 있습니다. 먼저 내용을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>보냄</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>받음</translation>
     </message>
 </context>
 <context>
@@ -9570,6 +9679,29 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Count these days again</source>
         <translation>이 기간을 다시 집계합니다</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::PaymentInputs</name>
+    <message>
+        <source>Tran&amp;sfer</source>
+        <translation>이체(&amp;S)</translation>
+    </message>
+    <message>
+        <source>S&amp;plit</source>
+        <translation>나누기(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Money that moves between your own accounts counts neither as spending nor as income</source>
+        <translation>내 계좌 사이에서 옮긴 돈은 지출에도 수입에도 포함되지 않습니다</translation>
+    </message>
+    <message>
+        <source>Divide the payment among several labels</source>
+        <translation>결제를 여러 라벨로 나눕니다</translation>
+    </message>
+    <message>
+        <source>Enter the amount of the transfer.</source>
+        <translation>이체 금액을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -11268,6 +11400,33 @@ Last error: %2 %3</source>
     <message>
         <source>Save unsynced entries to a file, then discard them. Changes to trackers and settings are kept.</source>
         <translation>동기화되지 않은 기록을 파일로 저장한 후 폐기합니다. 트래커와 설정의 변경 사항은 보관됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SplitEdit</name>
+    <message>
+        <source>Label of part %1</source>
+        <translation>항목 %1의 라벨</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Amount of part %1</source>
+        <translation>항목 %1의 금액</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>금액</translation>
+    </message>
+    <message>
+        <source>The rest</source>
+        <translation>나머지</translation>
+    </message>
+    <message>
+        <source>Enter the parts of the payment, or uncheck Split.</source>
+        <translation>결제의 항목을 입력하거나 나누기를 해제하세요.</translation>
     </message>
 </context>
 <context>
