@@ -62,6 +62,7 @@ void RecurrenceController::add(const QList<DueItem> &items)
 void RecurrenceController::editAndAdd(const DueItem &item)
 {
     m_itemDialog.reset(new DueItemDialog(item, m_context.state.trackers(), today(), &m_context.window));
+    m_itemDialog->setLabelSuggestions(m_context.pages.labels(item.entry.trackerId));
     connect(m_itemDialog.get(), &DueItemDialog::addRequested, this, [this](const CheckedEntry &entry) {
         const auto added = m_context.store.addEntry(entry);
         if (!added && added.error().kind == ErrorKind::Stale)
@@ -116,6 +117,7 @@ void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
     m_list->message().clear();
     m_editor.reset(
         new RecurrenceEditDialog(m_tracker, m_context.state.trackers(), original, today(), m_list.get()));
+    m_editor->setLabelSuggestions(m_context.pages.labels(m_tracker.id));
     connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this, [this](const Recurrence &rule) {
         if (const auto saved = save(rule); !saved)
             m_editor->showError(saved.error());

@@ -69,6 +69,7 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     mainLayout->addWidget(m_message);
     m_layout->setSpacing(fontMetrics().height() / 2);
 
+    m_chooser->setInlineCompletionEnabled(false);
     m_chooser->setObjectName(m_namePrefix + "Tracker"_L1);
     m_chooser->setAccessibleName(tr("Tracker"));
     m_chooser->setPlaceholderText(defaultTracker().title());
@@ -83,7 +84,6 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     m_labelButtons->setObjectName(m_namePrefix + "LabelButtons"_L1);
     m_labelButtons->setAccessibleName(fieldTitle(u"label"_s));
     m_layout->addWidget(createCell(m_labelButtons));
-    m_label->setInlineCompletionEnabled(true);
     m_label->setObjectName(m_namePrefix + "Label"_L1);
     m_label->setAccessibleName(fieldTitle(u"label"_s));
     m_layout->addWidget(createCell(m_label, tr("&Label"), 1));
@@ -594,7 +594,7 @@ void EntryInputs::focusInEvent(QFocusEvent *event) { firstShownInput()->editor()
 bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_label && event->type() == QEvent::FocusIn)
-        m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.id) : QStringList());
+        m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.id) : m_labelSuggestions);
     if (event->type() == QEvent::KeyPress)
         return handleSeparator(positionOf(watched), static_cast<QKeyEvent *>(event)->text());
     return false;

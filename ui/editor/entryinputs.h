@@ -50,6 +50,8 @@ public:
     void setInputHidden(QWidget *input, bool hidden);
 
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
+    /// Sets the \p labels to suggest if there is no lookup.
+    void setLabelSuggestions(const QStringList &labels) { m_labelSuggestions = labels; }
     void setTrackers(const TrackerList &trackers);
     void setToday(QDate today) { m_today = today; } ///< The next setTracker() shows its default value.
     /// Shows the fields of \p tracker, and hides the chooser.
@@ -158,6 +160,7 @@ private:
     QCheckBox *m_replacedCheckBox;
     ChoiceButtons *m_labelButtons;
     SuggestionEdit *m_label;
+    QStringList m_labelSuggestions;
     InlineMessage *m_message;
     /// By position in m_fields. Surplus inputs are hidden and keep their text.
     QList<ValueInput *> m_valueInputs;

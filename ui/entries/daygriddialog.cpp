@@ -7,6 +7,7 @@
 #include "models/tracker/valuetext.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/controls.h"
@@ -81,7 +82,7 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
       m_readEntries(std::move(readEntries)),
       m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_time(new DateTimeEdit(DateTimeEdit::Parts::Time)),
-      m_label(new QLineEdit),
+      m_label(new SuggestionEdit),
       m_table(new QTableWidget)
 {
     m_from->setObjectName(u"gridFromEdit"_s);
@@ -89,7 +90,7 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     m_from->setDate(today.addDays(1 - initialDays));
     m_time->setObjectName(u"gridTimeEdit"_s);
     m_label->setObjectName(u"gridLabelEdit"_s);
-    for (QLineEdit *edit : {static_cast<QLineEdit *>(m_time), m_label})
+    for (QLineEdit *edit : QList<QLineEdit *>{m_time, m_label})
         edit->setPlaceholderText(tr("None"));
     auto *options = new QWidget;
     auto *row = new QHBoxLayout(options);
@@ -138,6 +139,8 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     connect(m_table, &QTableWidget::cellChanged, this, &DayGridDialog::storeCell);
     connect(this, &TrackerDialog::submitted, this, &DayGridDialog::save);
 }
+
+void DayGridDialog::setLabelSuggestions(const QStringList &labels) { m_label->setSuggestions(labels); }
 
 DayGridDialog::~DayGridDialog()
 {

@@ -11,6 +11,7 @@ class QTableWidget;
 namespace daybook {
 
 class DateTimeEdit;
+class SuggestionEdit;
 
 /// Adds entries of one tracker in a grid with one row per day. It never changes an existing entry.
 ///
@@ -30,6 +31,7 @@ public:
                   QWidget *parent = nullptr);
     ~DayGridDialog() override;
 
+    void setLabelSuggestions(const QStringList &labels);
     bool hasUnsavedChanges() const { return !m_texts.isEmpty(); }
     void reject() override;
 
@@ -62,7 +64,7 @@ private:
     QList<EntryFields> m_questioned;  ///< the drafts about which the user was asked
     DateTimeEdit *m_from;
     DateTimeEdit *m_time;
-    QLineEdit *m_label;
+    SuggestionEdit *m_label;
     QTableWidget *m_table;
 };
 

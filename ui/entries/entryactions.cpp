@@ -93,8 +93,8 @@ TrackerList EntryActions::trackers() const
 
 /// Opens a dialog that passes the entered text to \p submit. If \p submit returns an error message, the
 /// dialog shows it and stays open.
-QLineEdit *EntryActions::askForText(const TextPrompt &prompt,
-                                    const std::function<QString(const QString &)> &submit)
+SuggestionEdit *EntryActions::askForText(const TextPrompt &prompt,
+                                         const std::function<QString(const QString &)> &submit)
 {
     auto *dialog = new TrackerDialog(prompt.title, prompt.acceptText, m_browser.window());
     dialog->setObjectName(u"bulkEditDialog"_s);
@@ -154,7 +154,7 @@ void EntryActions::moveToTracker()
             Q_EMIT moveRequested(ids, *mappings);
         return QString();
     };
-    const QLineEdit *edit = askForText(
+    SuggestionEdit *edit = askForText(
         {tr("Move to Tracker"),
          tr("&Move"),
          tr("Move %Ln entry(s) &to:", nullptr, static_cast<int>(ids.size())),
@@ -163,6 +163,7 @@ void EntryActions::moveToTracker()
          {},
          editor},
         submit);
+    edit->setInlineCompletionEnabled(false);
     connect(edit, &QLineEdit::textChanged, editor, [edit, editor, sources, all = trackers()] {
         const QString name = TrackerDialog::cleanText(*edit);
         std::optional<Tracker> target = all.findByTitle(name);

@@ -11,12 +11,11 @@
 
 #include <functional>
 
-class QLineEdit;
-
 namespace daybook {
 
 class EntryBrowser;
 class EntryLookup;
+class SuggestionEdit;
 struct MainWindowActions;
 
 /// Performs the actions on the selected entries, whether they come from a menu, a shortcut or the Sync
@@ -64,7 +63,8 @@ private:
     };
 
     TrackerList trackers() const;
-    QLineEdit *askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit);
+    SuggestionEdit *askForText(const TextPrompt &prompt,
+                               const std::function<QString(const QString &)> &submit);
     void moveToTracker();
     void changeLabel();
     void correctUnit();

@@ -123,6 +123,7 @@ void FieldMappingView::addTrackerRow(const ImportSeries &series)
     bold.setBold(true);
     item->setFont(FieldColumn, bold);
     auto *edit = new SuggestionEdit;
+    edit->setInlineCompletionEnabled(false);
     edit->setSuggestions(m_trackerNames);
     edit->setText(series.tracker.title());
     edit->setCursorPosition(0);

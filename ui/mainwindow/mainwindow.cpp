@@ -330,7 +330,7 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.labelBudgets, m_actions.prices,
                                        m_actions.pauseHabit, m_actions.compare});
     connect(m_actions.labelBudgets, &QAction::triggered, this,
-            [this] { m_trackerActions->editLabelBudgets(m_pages->entryPage().usedLabels()); });
+            [this] { m_trackerActions->editLabelBudgets(m_pages->labels(m_pages->currentTracker().id)); });
     connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);
     const SetupPanel *setup = &m_pages->entryPage().setupPanel();
     connect(setup, &SetupPanel::editorRequested, m_trackerActions, &TrackerActions::edit);

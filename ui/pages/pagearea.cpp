@@ -5,6 +5,7 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
+#include "ui/editor/entrylookup.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/setuppanel.h"
@@ -156,6 +157,11 @@ void PageArea::followTrackers(const TrackerList &trackers)
     if ((!form.hasUnsavedChanges() && !form.hasJournalText()) ||
         !form.isAncestorOf(QApplication::focusWidget()))
         activatePage({});
+}
+
+QStringList PageArea::labels(const RecordId &trackerId) const
+{
+    return m_lookup ? m_lookup->labels(trackerId) : QStringList();
 }
 
 void PageArea::setLookup(const EntryLookup *lookup)

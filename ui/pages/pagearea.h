@@ -48,6 +48,7 @@ public:
     void reset();
     /// Sets the source of labels and earlier values for the forms. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);
+    QStringList labels(const RecordId &trackerId) const; ///< see EntryLookup::labels()
     /// Sets the height in pixels that a message covers at the bottom. See TodayPage::setCoveredHeight().
     void setCoveredHeight(int height);
     /// Returns the number of pages with unsaved input.

@@ -78,6 +78,11 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
     connect(m_inputs, &EntryInputs::submitRequested, this, &RecurrenceEditDialog::save);
 }
 
+void RecurrenceEditDialog::setLabelSuggestions(const QStringList &labels)
+{
+    m_inputs->setLabelSuggestions(labels);
+}
+
 /// Returns the rule with \p entry and the typed schedule and dates, or no value if one of them is invalid.
 std::optional<Recurrence> RecurrenceEditDialog::scheduledRule(const EntryFields &entry) const
 {

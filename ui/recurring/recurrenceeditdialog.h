@@ -21,6 +21,8 @@ public:
     RecurrenceEditDialog(const Tracker &tracker, const TrackerList &trackers,
                          const std::optional<Recurrence> &rule, QDate today, QWidget *parent = nullptr);
 
+    void setLabelSuggestions(const QStringList &labels);
+
 Q_SIGNALS:
     void saveRequested(const daybook::Recurrence &rule); ///< emitted if the input is valid
 

@@ -98,7 +98,6 @@ void TrackerCard::setupUi()
     m_input->setObjectName(u"cardInput"_s);
     m_choices->setObjectName(u"cardChoices"_s);
     m_label->setObjectName(u"cardLabel"_s);
-    m_label->setInlineCompletionEnabled(true);
     m_label->installEventFilter(this);
     m_label->setPlaceholderText(tr("Label"));
     m_label->setAccessibleName(m_label->placeholderText());

@@ -126,6 +126,7 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
         return optionalValueText(asLimit(field), limit, locale());
     };
     auto *unit = new SuggestionEdit;
+    unit->setInlineCompletionEnabled(false); // "m" must not become "mi".
     unit->setText(field.unit);
     unit->setSuggestions(field.convertibleUnits());
     Row row{.field = field,

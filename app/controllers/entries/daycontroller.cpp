@@ -64,6 +64,7 @@ void DayController::openGrid()
     };
     m_grid.reset(new DayGridDialog(tracker, calendar, calendar.dayAt(m_context.store.handle().clock->now()),
                                    read, &m_context.window));
+    m_grid->setLabelSuggestions(m_context.pages.labels(tracker.id));
     connect(m_grid.get(), &DayGridDialog::saveRequested, this, [this](const QList<CheckedEntry> &entries) {
         if (const auto added = m_context.store.addEntries(entries); !added)
             return m_grid->showError(added.error());

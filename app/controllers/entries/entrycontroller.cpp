@@ -31,7 +31,7 @@ namespace daybook {
 
 namespace {
 
-constexpr int maxLabelSuggestions = 50;
+constexpr int maxLabelSuggestions = 100;
 
 QString markedPaymentsText(PaymentKind kind, int count)
 {
