@@ -65,6 +65,7 @@ add_library(daybook_tracker STATIC ${subject_sources}
   statistics/readings/reading.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/entrycontent.cpp tracker/entrycontent.h
+  tracker/labelrename.cpp tracker/labelrename.h
   tracker/storedtracker.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerdisplay.cpp tracker/trackerdisplay.h

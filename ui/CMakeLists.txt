@@ -97,6 +97,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   today/welcomepage.cpp today/welcomepage.h
   pages/entrypage.cpp pages/entrypage.h
   pages/fieldcomparisondialog.cpp pages/fieldcomparisondialog.h
+  pages/labelfilterbox.cpp pages/labelfilterbox.h
   pages/omissionnotice.cpp pages/omissionnotice.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
@@ -132,6 +133,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
   trackers/currencydialog.cpp trackers/currencydialog.h
   trackers/formulaeditor.cpp trackers/formulaeditor.h
+  trackers/labelrenamedialog.cpp trackers/labelrenamedialog.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
   trackers/mergequestionlist.cpp trackers/mergequestionlist.h
   trackers/scheduleedit.cpp trackers/scheduleedit.h

@@ -21,6 +21,7 @@ add_library(daybook-cli_objects OBJECT
   formatting.cpp formatting.h
   importcommand.cpp
   joincommand.cpp
+  labelcommands.cpp
   listcommand.cpp
   main.cpp
   paymentoptions.cpp paymentoptions.h

@@ -124,6 +124,7 @@ void addCombineFieldsCommand(Command parent); ///< in trackermergecommands.cpp
 void addTrackerDeleteCommands(Command parent);
 void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
 void addTrackerUnitCommand(Command tracker);     ///< in unitcommand.cpp
+void addTrackerLabelCommands(Command tracker);   ///< in labelcommands.cpp
 void addRecurringCommands(Command parent);
 void addDoseCommands(Command parent);
 void addAccountSettingsCommands(Command parent);

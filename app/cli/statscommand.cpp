@@ -9,6 +9,7 @@
 #include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
@@ -400,6 +401,10 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         }
         if (arguments.label && statistics.overall.count == 0)
             omissions += u"No entry of this period has the label '%1'."_s.arg(toSingleLine(*arguments.label));
+        if (const auto rename = unfinishedRename(tracker, statistics.usedLabels))
+            omissions += toSingleLine(
+                u"The label '%1' was renamed to '%2', but is still in use. Run 'daybook-cli tracker rename-label' again, or 'daybook-cli tracker keep-label'."_s
+                    .arg(rename->from, rename->to));
         isSmall = statistics.overall.count <= ReadingQuery::maxExaminedEntries;
         for (const Omission &omission : statistics.omissions)
             omissions += toSingleLine(omissionText(tracker, omission, QLocale::c()));

@@ -103,6 +103,7 @@ void addTrackerCommands(Command parent)
     addTrackerSettingCommands(tracker);
     addTrackerUnitCommand(tracker);
     addCombineFieldsCommand(tracker);
+    addTrackerLabelCommands(tracker);
     addTrackerRenameCommand(tracker);
     addTrackerMergeCommand(tracker);
     addTrackerArchiveCommands(tracker);

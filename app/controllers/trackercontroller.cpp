@@ -99,6 +99,13 @@ void TrackerController::connectCommands()
                     return BulkEditor(store).combineFields(tracker, fromKey, toKey);
                 });
             });
+    connect(actions, &TrackerActions::labelRenameRequested, this,
+            [this](const Tracker &tracker, const LabelRename &rename) {
+                applyToEntries(tracker.id, [=](EntryStore &store) -> Result<void> {
+                    TRY(BulkEditor(store).renameLabel(tracker, rename));
+                    return {};
+                });
+            });
     connect(actions, &TrackerActions::mergeRequested, this, &TrackerController::merge);
     connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
         applyToEntries(tracker.id,

@@ -4,8 +4,10 @@
 #include "models/subjects/journal/notelimit.h"
 #include "models/subjects/money/splitpayment.h"
 #include "models/subjects/subject.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
+#include "sync/internal/textsearch.h"
 
 using namespace Qt::StringLiterals;
 
@@ -127,6 +129,34 @@ Result<void> BulkEditor::mergeTracker(const TrackerMapping &mapping, const Merge
     // Checking first takes a second pass, and only the notes of a journal can be too long.
     return traitsOf(complete.source).isMainlyNote ? checkAndEditEntries(changes, ids, move)
                                                   : editEntries(changes, ids, move);
+}
+
+Result<qint64> BulkEditor::renameLabel(Tracker tracker, const LabelRename &rename)
+{
+    const auto isOld = [key = foldCase(rename.from)](const QString &label) { return foldCase(label) == key; };
+    const bool isInSettings = std::ranges::any_of(settingLabels(tracker), isOld) ||
+                              currentLabel(tracker, rename.from) != rename.from;
+    TRY(rename.applyTo(tracker));
+    // EntryFilter::label would miss the label of a split payment that has no remainder.
+    const auto markIfLabeled = [isOld](Query::Values values) {
+        const auto *label = std::get_if<QString>(&values[0]);
+        const bool isLabeled =
+            (label && isOld(*label)) || std::ranges::any_of(decodeParts(values[1]).keys(), isOld);
+        return isLabeled ? u"yes"_s : QString();
+    };
+    const Query labeled = EntryFilter{.trackerId = tracker.id}
+                              .toQuery(oldestFirst)
+                              .search(u"yes"_s, {u"label"_s, u"parts"_s}, markIfLabeled);
+    TRY_ASSIGN(const auto ids, m_store.ids(labeled, m_store.progress()));
+    if (ids.isEmpty() && !isInSettings)
+        return Error{ErrorKind::InvalidArgument, u"the tracker has no label \"%1\""_s.arg(rename.from),
+                     unknownLabel};
+    // The settings come first, so that unfinishedRename() finds the rest after an interruption.
+    TRY_ASSIGN(const auto changes, m_store.changesToSave(tracker));
+    TRY(editEntries(changes, ids, [&](EntryFields &entry) {
+        return entry.trackerId == tracker.id ? rename.applyTo(entry) : Result<void>();
+    }));
+    return ids.size();
 }
 
 Result<void> BulkEditor::deleteTracker(const Tracker &tracker)

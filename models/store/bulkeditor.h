@@ -7,6 +7,8 @@
 
 namespace daybook {
 
+struct LabelRename;
+
 /// Changes any number of entries of a store, together with their trackers. Each function is one undo step,
 /// and commits in batches; see RecordStore::applyInBatches().
 class BulkEditor
@@ -32,6 +34,11 @@ public:
     /// TrackerMerge::openQuestions.
     Result<void> mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers = {},
                               const QList<RecordId> &duplicates = {});
+    /// Applies \p rename to \p tracker and its entries, and returns the number of entries that had the label.
+    /// Repeating it after an interruption finishes it.
+    ///
+    /// Fails like LabelRename::applyTo(), and with the code unknownLabel if \p tracker lacks the label.
+    Result<qint64> renameLabel(Tracker tracker, const LabelRename &rename);
     /// Deletes the entries of \p tracker and marks it as deleted.
     Result<void> deleteTracker(const Tracker &tracker);
     /// Moves those of the entries \p ids that belong to a source of \p mappings to their common target. Fails

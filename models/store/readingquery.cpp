@@ -12,6 +12,7 @@
 #include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
+#include "models/tracker/labelrename.h"
 #include "sync/internal/textsearch.h"
 
 #include <algorithm>
@@ -280,6 +281,11 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     if (statistics.tracker.kind != TrackerKind::Meter) {
         constexpr int maxLabels = 100;
         TRY_ASSIGN(statistics.usedLabels, recentLabels(m_reader, tracker.id, maxLabels));
+        for (const LabelTotal &total :
+             std::as_const(statistics.labels)) { // A late entry can have an old date.
+            if (currentLabel(tracker, total.label) != total.label)
+                statistics.usedLabels += total.label;
+        }
     }
     TRY_ASSIGN(statistics.dueTotal, readDueTotal(m_reader, tracker, statistics.tracker, request.period));
     TRY(addDueItemsToLabels(m_reader, tracker, statistics));

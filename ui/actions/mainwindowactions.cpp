@@ -133,6 +133,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                     Menus::tr("List entries as due on a schedule, such as the rent"))),
       labelBudgets(createAction(window, "labelBudgetsAction", "", Menus::tr("&Budgets by Label…"),
                                 Menus::tr("Limit the spending with a label, such as groceries"))),
+      renameLabel(createAction(window, "renameLabelAction", "", Menus::tr("Rename &Label…"),
+                               Menus::tr("Rename a label in the whole tracker, or merge two labels"))),
       prices(createAction(window, "pricesAction", "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
       pauseHabit(createAction(window, "pauseHabitAction", "", Menus::tr("Pau&se Habit…"),
@@ -322,6 +324,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
                           !traitsOf(*tracker).hasPortions;
     recurringEntries->setVisible(canRecur || (tracker && !tracker->recurrences.isEmpty()));
     labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
+    renameLabel->setEnabled(tracker.has_value());
     pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
     const auto hasPrices = [](const TrackerField &field) { return !field.tariffs.isEmpty(); };
     prices->setVisible(hasKind(TrackerKind::Meter) ||

@@ -58,6 +58,7 @@ struct MainWindowActions
     QAction *joinPayments;
     QAction *recurringEntries;
     QAction *labelBudgets;
+    QAction *renameLabel;
     QAction *prices;
     QAction *pauseHabit;
     QAction *compare;

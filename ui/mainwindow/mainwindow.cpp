@@ -327,10 +327,16 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addSeparator();
     m_actions.trackerMenu->addActions(m_trackerActions->currentTrackerActions());
     m_actions.trackerMenu->addSeparator();
-    m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.labelBudgets, m_actions.prices,
-                                       m_actions.pauseHabit, m_actions.compare});
+    m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.labelBudgets,
+                                       m_actions.renameLabel, m_actions.prices, m_actions.pauseHabit,
+                                       m_actions.compare});
     connect(m_actions.labelBudgets, &QAction::triggered, this,
             [this] { m_trackerActions->editLabelBudgets(m_pages->labels(m_pages->currentTracker().id)); });
+    const auto renameLabel = [this](const QString &label) {
+        m_trackerActions->renameLabel(label, m_pages->labels(m_pages->currentTracker().id));
+    };
+    connect(m_actions.renameLabel, &QAction::triggered, this,
+            [this, renameLabel] { renameLabel(m_pages->entryPage().labelFilter().value_or(QString())); });
     connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);
     const SetupPanel *setup = &m_pages->entryPage().setupPanel();
     connect(setup, &SetupPanel::editorRequested, m_trackerActions, &TrackerActions::edit);
@@ -343,6 +349,7 @@ void MainWindow::connectTrackerActions()
     const TrackerNotice *notice = &m_pages->entryPage().notice();
     connect(notice, &TrackerNotice::mergeRequested, m_trackerActions, &TrackerActions::mergeInto);
     connect(notice, &TrackerNotice::saveRequested, m_trackerActions, &TrackerActions::saveAnswer);
+    connect(notice, &TrackerNotice::labelRenameRequested, this, renameLabel);
     connect(notice, &TrackerNotice::restoreRequested, m_trackerActions, &TrackerActions::restore);
     connect(notice, &TrackerNotice::editRequested, m_trackerActions, &TrackerActions::edit);
     connect(notice, &TrackerNotice::combineRequested, m_trackerActions, &TrackerActions::combineFields);

@@ -1,9 +1,9 @@
 #include "ui/pages/entrypage.h"
 
 #include "models/subjects/money/labelbudget.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/trackerview.h"
 #include "models/units/unit.h"
-#include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -13,6 +13,7 @@
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
+#include "ui/pages/labelfilterbox.h"
 #include "ui/pages/omissionnotice.h"
 #include "ui/pages/settingbuttons.h"
 #include "ui/pages/setuppanel.h"
@@ -95,7 +96,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_chartButton(createHeaderButton("chartButton", {}, actions.chart)),
       m_reportButton(createHeaderButton("reportButton", tr("Report…"), actions.report)),
       m_fieldBox(new QComboBox),
-      m_labelBox(new QComboBox),
+      m_labelBox(new LabelFilterBox),
       m_allLabelsButton(new QPushButton(tr("Show All"))),
       m_settingButtons(new SettingButtons(actions)),
       m_filters(new QWidget),
@@ -137,7 +138,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->addActions({m_actions.enterDays, m_actions.recurringEntries, m_actions.labelBudgets,
-                          m_actions.prices, m_actions.pauseHabit, m_actions.compare});
+                          m_actions.renameLabel, m_actions.prices, m_actions.pauseHabit, m_actions.compare});
         menu->popup(m_moreButton->mapToGlobal(m_moreButton->rect().bottomLeft()));
     });
     connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);
@@ -181,10 +182,6 @@ void EntryPage::setupUi()
     m_chartButton->setCheckable(true);
 
     m_labelBox->setObjectName(u"labelComboBox"_s);
-    m_labelBox->setAccessibleName(tr("Label of the entries to show"));
-    m_labelBox->setToolTip(m_labelBox->accessibleName());
-    m_labelBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_labelBox->setMinimumContentsLength(8);
     m_allLabelsButton->setObjectName(u"allLabelsButton"_s);
     m_allLabelsButton->setToolTip(tr("Show the entries of all labels"));
     m_allLabelsButton->hide();
@@ -266,7 +263,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_fieldBox->clear();
     updateFieldBox();
     m_labelBox->clear();
-    updateLabelBox(canFilterByLabel() ? m_form->usedLabels() : QStringList());
+    m_labelBox->setLabels(canFilterByLabel() ? m_form->usedLabels() : QStringList());
     m_actions.updateForTracker(m_tracker);
     m_settingButtons->setTracker(m_tracker);
     m_form->setVisible(m_tracker.has_value());
@@ -287,7 +284,11 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_form->setTrackers(trackers);
     if (!m_tracker)
         return;
+    const QString label = labelFilter().value_or(QString());
+    const QString previousName = currentLabel(*m_tracker, label);
     m_tracker = trackers.forId(m_tracker->id);
+    if (const QString name = currentLabel(*m_tracker, label); name != previousName)
+        setLabelFilter(name);
     m_form->setTracker(m_tracker);
     m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, trackers);
@@ -323,54 +324,17 @@ void EntryPage::updateFieldBox()
     m_fieldBox->setVisible(hasSeveralViews);
 }
 
-/// Offers \p labels, and keeps the selected label even if no entry has it any longer.
-void EntryPage::updateLabelBox(const QStringList &labels)
-{
-    const auto selected = labelFilter();
-    QMap<QString, QString> spellings;
-    if (selected)
-        spellings.insert(foldCase(*selected), *selected);
-    for (const QString &label : labels) {
-        if (!spellings.contains(foldCase(label)))
-            spellings.insert(foldCase(label), label);
-    }
-    const QStringList texts = QStringList(tr("All Labels")) + spellings.values();
-    if (m_labelBox->count() == 0 || usedLabels() != spellings.values()) {
-        m_labelBox->clear();
-        m_labelBox->addItems(texts);
-        m_labelBox->setCurrentIndex(selected ? int(texts.lastIndexOf(*selected)) : 0);
-    }
-    m_labelBox->setVisible(!spellings.isEmpty());
-}
-
-QStringList EntryPage::usedLabels() const
-{
-    QStringList labels;
-    for (int index = 1; index < m_labelBox->count(); ++index)
-        labels += m_labelBox->itemText(index);
-    return labels;
-}
-
 bool EntryPage::canFilterByLabel() const
 {
     return m_tracker &&
            TrackerView(*m_tracker, m_fieldBox->currentData().toString()).kind != TrackerKind::Meter;
 }
 
-std::optional<QString> EntryPage::labelFilter() const
-{
-    return m_labelBox->currentIndex() > 0 ? std::optional(m_labelBox->currentText()) : std::nullopt;
-}
+std::optional<QString> EntryPage::labelFilter() const { return m_labelBox->label(); }
 
 void EntryPage::setLabelFilter(const std::optional<QString> &label)
 {
-    int index = label ? m_labelBox->findText(*label, Qt::MatchFixedString) : 0;
-    if (label && index <= 0) { // The box offers only the labels of recent entries.
-        index = m_labelBox->count();
-        m_labelBox->addItem(*label);
-        m_labelBox->show();
-    }
-    m_labelBox->setCurrentIndex(index);
+    m_labelBox->setLabel(label);
     applyPeriod();
 }
 
@@ -394,7 +358,7 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
         m_labelBox->setCurrentIndex(0);
         applyPeriod();
     }
-    updateLabelBox(statistics.usedLabels);
+    m_labelBox->setLabels(statistics.usedLabels);
     QSet<std::pair<RecordId, QString>> suspects;
     for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
         if (verdict == MeterVerdict::Suspect)

@@ -19,6 +19,7 @@ class DueItemList;
 class EntryBrowser;
 class EntryForm;
 class FigureTiles;
+class LabelFilterBox;
 class OmissionNotice;
 class SettingButtons;
 class SetupPanel;
@@ -50,7 +51,6 @@ public:
     void focusFirstInput();
     void focusSearch();
 
-    QStringList usedLabels() const; ///< the labels that the filter offers
     const Period &period() const;
     /// Selects a period that contains \p entries, ignoring the entries of other trackers.
     /// \returns false if no entry belongs to this page.
@@ -94,7 +94,6 @@ private:
     void showInitialPeriod();
     std::optional<Record> unsyncedTrackerRecord() const;
     void updateFieldBox();
-    void updateLabelBox(const QStringList &labels);
     bool canFilterByLabel() const;
     void setLabelFilter(const std::optional<QString> &label);
     void applyCalendar();
@@ -114,8 +113,8 @@ private:
     PeriodSelector *m_periodSelector;
     QPushButton *m_chartButton;
     QPushButton *m_reportButton;
-    QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
-    QComboBox *m_labelBox; ///< filters the whole page
+    QComboBox *m_fieldBox;      ///< selects the field of the figures if the fields differ in kind
+    LabelFilterBox *m_labelBox; ///< filters the whole page
     QPushButton *m_allLabelsButton;
     SettingButtons *m_settingButtons;
     QWidget *m_filters; ///< holds these buttons and both boxes, in the header or in a row of its own

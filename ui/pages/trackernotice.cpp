@@ -2,6 +2,7 @@
 
 #include "models/calendar/datetimeformat.h"
 #include "models/tracker/editing/trackermerge.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/unlikelyentriesdialog.h"
 #include "ui/trackers/currencydialog.h"
@@ -45,8 +46,9 @@ void TrackerNotice::setSelectedEntry(const std::optional<RecordId> &id)
 
 void TrackerNotice::updateQuestion()
 {
-    if (m_hasTracker && (askAboutLateData() || askAboutUnlikelyEntry() || askAboutReading() ||
-                         askAboutNamesake() || askAboutFields() || askAboutCurrency()))
+    if (m_hasTracker &&
+        (askAboutLateData() || askAboutUnlikelyEntry() || askAboutReading() || askAboutRenamedLabel() ||
+         askAboutNamesake() || askAboutFields() || askAboutCurrency()))
         return;
     m_shownTexts.clear();
     clear();
@@ -161,6 +163,20 @@ bool TrackerNotice::askAboutReading()
     return ask(
         text.arg(withUnit(value, field.unit, locale()), dateTimeText(shown.reading.recordedAt, locale())),
         answers);
+}
+
+/// Uses the tracker of the statistics, because their labels are outdated right after a rename.
+bool TrackerNotice::askAboutRenamedLabel()
+{
+    const auto rename = unfinishedRename(m_statistics.tracker, m_statistics.usedLabels);
+    if (!rename)
+        return false;
+    Tracker kept = m_tracker;
+    keepLabel(kept, rename->from);
+    return ask(
+        tr("The label “%1” was renamed to “%2”, but it is still in use.").arg(rename->from, rename->to),
+        {{tr("Rename…"), [this, label = rename->from] { Q_EMIT labelRenameRequested(label); }},
+         {tr("Keep Both Labels"), [this, kept] { Q_EMIT saveRequested(kept); }}});
 }
 
 /// Suggests the older tracker as the target, so that two devices merge in the same direction.

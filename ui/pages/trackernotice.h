@@ -8,8 +8,8 @@
 namespace daybook {
 
 /// Asks the most important open question about a tracker: data that has arrived after its merge or deletion,
-/// an unlikely entry, an irregular meter reading, two fields or trackers with one name, or an ambiguous
-/// currency.
+/// an unlikely entry, an irregular meter reading, a renamed label that is still in use, two fields or
+/// trackers with one name, or an ambiguous currency.
 class TrackerNotice final : public InlineMessage
 {
     Q_OBJECT
@@ -34,6 +34,7 @@ Q_SIGNALS:
     void editRequested();
     void currencyChoiceRequested();
     void combineRequested(const QString &fromKey, const QString &toKey);
+    void labelRenameRequested(const QString &label);
     void saveRequested(const daybook::Tracker &tracker);
     void keepRequested(const QList<daybook::RecordId> &ids); ///< requests BulkEditor::confirmEntries()
     void unitCorrectionRequested(const QList<daybook::Entry> &entries);
@@ -46,6 +47,7 @@ private:
     bool askAboutLateData();
     bool askAboutUnlikelyEntry();
     bool askAboutReading();
+    bool askAboutRenamedLabel();
     bool askAboutNamesake();
     bool askAboutFields();
     bool askAboutCurrency();

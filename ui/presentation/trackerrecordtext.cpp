@@ -7,6 +7,7 @@
 #include "models/subjects/money/splitpayment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
@@ -131,6 +132,9 @@ TrackerField fieldAccepting(const TrackerField &field, const std::optional<Quant
 SettingText subjectSettingText(const Fields &setting, const Tracker &tracker, const QLocale &locale)
 {
     const std::optional<SubjectSetting> own = toSubjectSetting(setting);
+    if (const auto rename = own ? LabelRename::fromSetting(*own) : std::nullopt)
+        return {TrackerRecord::tr("New name of the label “%1”").arg(rename->from),
+                rename->to.isEmpty() ? TrackerRecord::tr("None") : rename->to};
     SettingText text = own ? subjectOf(tracker).settingText(*own, tracker, locale) : SettingText();
     if (own && own->key.isEmpty() && own->from.isValid())
         text.value = commaSeparated({text.value, periodText({{own->from, {}}}, locale)});

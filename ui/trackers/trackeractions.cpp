@@ -7,6 +7,7 @@
 #include "ui/subjects/meter/tariffdialog.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 #include "ui/trackers/currencydialog.h"
+#include "ui/trackers/labelrenamedialog.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/mergequestionlist.h"
 #include "ui/trackers/trackerchoicedialog.h"
@@ -238,6 +239,18 @@ void TrackerActions::editLabelBudgets(const QStringList &labels)
     auto *dialog = new LabelBudgetDialog(tracker, labelBudgetStart(tracker, m_state.calendar(), today()),
                                          labels, m_window);
     connect(dialog, &LabelBudgetDialog::saveRequested, this, &TrackerActions::saveAnswer);
+    openDialog(dialog);
+}
+
+void TrackerActions::renameLabel(const QString &label, const QStringList &labels)
+{
+    const Tracker tracker = currentTracker();
+    auto *dialog = new LabelRenameDialog(tracker, labels, label, m_window);
+    connect(dialog, &LabelRenameDialog::renameRequested, this,
+            [this, id = tracker.id](const LabelRename &rename) {
+                m_completion = {tr("The label “%1” is now “%2”.").arg(rename.from, rename.to)};
+                Q_EMIT labelRenameRequested(m_state.trackers().forId(id), rename);
+            });
     openDialog(dialog);
 }
 

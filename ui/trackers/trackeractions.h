@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/editing/trackermerge.h"
+#include "models/tracker/labelrename.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/dialogpointer.h"
@@ -38,6 +39,9 @@ public:
     void editPrices(); ///< opens the dialog for the tariffs of the current tracker
     /// Opens the dialog for the budgets by label of the current tracker. It suggests \p labels.
     void editLabelBudgets(const QStringList &labels);
+    /// Opens the dialog that renames a label of the current tracker, initially \p label. It suggests \p
+    /// labels.
+    void renameLabel(const QString &label, const QStringList &labels);
     /// Sets the function that returns the number of entries of a tracker. It may be empty.
     void setEntryCounter(const std::function<std::optional<qint64>(const RecordId &id)> &counter)
     {
@@ -85,6 +89,7 @@ Q_SIGNALS:
                                  const QList<daybook::UnitCorrection> &corrections,
                                  const std::optional<QList<daybook::RecordId>> &ids, QDate targetStart);
     void combineRequested(const daybook::Tracker &tracker, const QString &fromKey, const QString &toKey);
+    void labelRenameRequested(const daybook::Tracker &tracker, const daybook::LabelRename &rename);
     void mergeRequested(const daybook::TrackerMapping &mapping, const daybook::MergeAnswers &answers);
     void archiveRequested(const daybook::Tracker &tracker);
     void restoreRequested(const daybook::Tracker &tracker); ///< also for an archived tracker

@@ -1,6 +1,7 @@
 #include "models/import/planning/importplan.h"
 
 #include "models/subjects/subject.h"
+#include "models/tracker/labelrename.h"
 #include "models/tracker/valuetext.h"
 
 #include <cmath>
@@ -458,6 +459,8 @@ EntryFields ImportPlan::draftOf(const Part &part, const RowEntry &entry, const R
         draft = withPayee(draft, draft.payee);
     draft.trackerId = destination.trackerId;
     draft.recordedAt = entry.recordedAt();
+    if (!draft.label.isEmpty())
+        draft.label = currentLabel(tracker(draft.trackerId), draft.label);
     for (qsizetype i = 0; i < content.values.size(); ++i) {
         const SeriesDestination::Target &target = destination.fields[i];
         const std::optional<CellValue> &cell = content.values[i];

@@ -1,4 +1,5 @@
 #include "models/subjects/subject.h"
+#include "models/tracker/labelrename.h"
 
 using namespace Qt::StringLiterals;
 
@@ -43,10 +44,17 @@ public:
                  tr("Lowest-highest")}};
     }
 
-    EntryStyle entryStyle(const Tracker &) const override
+    EntryStyle entryStyle(const Tracker &tracker) const override
     {
-        return {.labels = {{tr("Fasting"), {u"Fasting"_s, u"공복"_s}},
-                           {tr("After Meal"), {u"After Meal"_s, u"식후"_s}}}};
+        QList<SuggestedLabel> labels{{tr("Fasting"), {u"Fasting"_s, u"공복"_s}},
+                                     {tr("After Meal"), {u"After Meal"_s, u"식후"_s}}};
+        for (SuggestedLabel &label : labels) {
+            for (const QStringList names = label.translations; const QString &name : names) {
+                if (const QString renamed = currentLabel(tracker, name); renamed != name)
+                    label = {renamed, {renamed}};
+            }
+        }
+        return {.labels = labels};
     }
 
     QList<Figure> figures(const FigureBuilder &builder) const override
