@@ -8,6 +8,7 @@
 #include "models/store/readingquery.h"
 #include "models/subjects/habit/habitcomparison.h"
 #include "models/subjects/money/cashflow.h"
+#include "models/subjects/money/monthlyspending.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/labelrename.h"
 #include "models/tracker/trackerview.h"
@@ -109,6 +110,33 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
     return json;
 }
 
+QJsonObject monthlySpendingJson(const MonthlySpending &spending)
+{
+    const auto byColumn = [&spending](const auto &valueAt) {
+        QJsonArray months;
+        for (qsizetype column = MonthlySpending::FirstMonth; column < spending.columns.size(); ++column)
+            months.append(valueAt(column));
+        return QJsonObject{{"year"_L1, valueAt(MonthlySpending::Year)},
+                           {"previousYear"_L1, valueAt(MonthlySpending::PreviousYear)},
+                           {"months"_L1, months}};
+    };
+    const auto rowJson = [&byColumn](const MonthlySpending::Row &row) {
+        return byColumn(
+            [&row](qsizetype column) { return statsNumber(row.amounts[column].value_or(Rational())); });
+    };
+    QJsonArray labels;
+    for (const MonthlySpending::Row &row : spending.labels) {
+        QJsonObject json = rowJson(row);
+        json["label"_L1] = row.label;
+        labels.append(json);
+    }
+    const QJsonObject days = byColumn([&spending](qsizetype column) {
+        return QJsonObject{{"start"_L1, spending.columns[column].from.toString(Qt::ISODate)},
+                           {"end"_L1, spending.columns[column].to.toString(Qt::ISODate)}};
+    });
+    return {{"days"_L1, days}, {"labels"_L1, labels}, {"total"_L1, rowJson(spending.total)}};
+}
+
 QJsonArray omissionsJson(const TrackerStatistics &statistics)
 {
     constexpr std::array kindNames{"values"_L1, "formula"_L1, "price"_L1,      "currency"_L1,
@@ -148,6 +176,8 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
                                       {"current"_L1, statsNumber(goal->current)},
                                       {"percent"_L1, goal->percentage()},
                                       {"changePerWeek"_L1, statsNumber(goal->changePerWeek())}};
+    if (const auto spending = monthlySpendingOf(statistics))
+        json["labelsByMonth"_L1] = monthlySpendingJson(*spending);
     if (statistics.forecast)
         json["forecast"_L1] = costJson(*statistics.forecast);
     QJsonArray items;
@@ -241,6 +271,45 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
                                     .arg(counts.above);
 }
 
+/// Returns the table of labels by month, or nothing if no payment has a label.
+QStringList monthlySpendingSections(const TrackerStatistics &statistics)
+{
+    const auto spending = monthlySpendingOf(statistics);
+    if (!spending || !spending->hasLabels())
+        return {};
+    const TrackerField field = statistics.tracker.visibleFields().constFirst();
+    const auto daysText = [&spending](qsizetype column) {
+        const DateRange &days = spending->columns[column];
+        return u"%1 to %2"_s.arg(days.from.toString(Qt::ISODate), days.to.toString(Qt::ISODate));
+    };
+    QStringList sections;
+    for (const auto groups = spending->columnGroups(); const QList<qsizetype> &group : groups) {
+        QList<QStringList> rows{{u"Label"_s}};
+        for (const qsizetype column : group) {
+            const QDate start = spending->columns[column].from;
+            if (column < MonthlySpending::FirstMonth)
+                rows.first() += QString::number(spending->year - column);
+            else
+                rows.first() +=
+                    start.toString(statistics.tracker.monthStartDay == 1 ? u"yyyy-MM"_s : u"yyyy-MM-dd"_s);
+        }
+        const auto addRow = [&](const QString &title, const MonthlySpending::Row &row) {
+            rows.append({title});
+            for (const qsizetype column : group) {
+                const std::optional<Rational> &amount = row.amounts[column];
+                rows.last() += amount ? formatExact(field, *amount, QLocale::c()) : u"-"_s;
+            }
+        };
+        for (const MonthlySpending::Row &row : spending->labels)
+            addRow(row.label.isEmpty() ? u"(none)"_s : toSingleLine(row.label), row);
+        addRow(u"(all)"_s, spending->total);
+        sections += alignedTable(rows);
+    }
+    sections.first().prepend(u"Labels by month, %1, compared with %2\n"_s.arg(
+        daysText(MonthlySpending::Year), daysText(MonthlySpending::PreviousYear)));
+    return sections;
+}
+
 QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> &buckets)
 {
     const Tracker &tracker = statistics.tracker;
@@ -288,7 +357,7 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
                 .arg(streak->current)
                 .arg(streak->best)
                 .arg(streak->bestUnit ? u" %1s"_s.arg(periodUnitName(*streak->bestUnit)) : QString()));
-    return sections.join(u'\n');
+    return (sections + monthlySpendingSections(statistics)).join(u'\n');
 }
 
 struct StatsArguments

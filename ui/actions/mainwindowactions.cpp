@@ -160,6 +160,9 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                Qt::Key_F4)),
       chart(createAction(window, "chartAction", "chart", Menus::tr("C&hart"),
                          Menus::tr("Show or hide the chart"), Qt::Key_F6)),
+      labelsByMonth(
+          createAction(window, "labelsByMonthAction", "", Menus::tr("Labels by &Month"),
+                       Menus::tr("Show the spending of the year instead of the chart and the entries"))),
       sidebar(createAction(window, "sidebarAction", "sidebar", Menus::tr("Go to Side&bar"),
                            Menus::tr("Choose a page or a tracker"), Qt::Key_F9)),
       previousPeriod(createAction(window, "previousPeriodAction", "previous", Menus::tr("P&revious Period"),
@@ -220,6 +223,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
     chart->setCheckable(true);
+    labelsByMonth->setCheckable(true);
     syncInspector->setCheckable(true);
     quit->setMenuRole(QAction::QuitRole);
     settings->setMenuRole(QAction::PreferencesRole);
@@ -266,7 +270,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     addMenu(Menus::tr("&Edit"),
             {{undo, redo, recentlyDeleted}, {copyEntries, pasteEntries}, {edit, remove}, {find}, {settings}});
     viewMenu = addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
-                                            {chart, syncDetails, columnsMenu->menuAction()}});
+                                            {chart, labelsByMonth, syncDetails, columnsMenu->menuAction()}});
     viewMenu->setObjectName(u"viewMenu"_s);
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
     syncMenu = addMenu(Menus::tr("S&ync"), {{syncNow, workOffline}, {compareWithServer, syncInspector}});
@@ -324,6 +328,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
                           !traitsOf(*tracker).hasPortions;
     recurringEntries->setVisible(canRecur || (tracker && !tracker->recurrences.isEmpty()));
     labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
+    labelsByMonth->setVisible(labelBudgets->isVisible());
     renameLabel->setEnabled(tracker.has_value());
     pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
     const auto hasPrices = [](const TrackerField &field) { return !field.tariffs.isEmpty(); };

@@ -69,6 +69,7 @@ struct MainWindowActions
     QAction *copyDetails;
     QAction *syncDetails;
     QAction *chart;
+    QAction *labelsByMonth;
     QAction *sidebar;
     QAction *previousPeriod;
     QAction *nextPeriod;

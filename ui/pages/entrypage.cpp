@@ -19,6 +19,7 @@
 #include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/recurring/dueitemlist.h"
+#include "ui/subjects/money/monthlyspendingview.h"
 #include "ui/today/figuretiles.h"
 #include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
@@ -108,7 +109,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_tiles(new FigureTiles),
       m_splitter(new QSplitter(Qt::Vertical)),
       m_chart(new TrackerChart),
-      m_browser(new EntryBrowser(clock, state))
+      m_browser(new EntryBrowser(clock, state)),
+      m_months(new MonthlySpendingView)
 {
     setupUi();
     connectActions();
@@ -226,6 +228,8 @@ void EntryPage::setupUi()
     column->addWidget(m_omissionNotice);
     column->addWidget(m_tiles);
     column->addWidget(m_splitter, 1);
+    column->addWidget(m_months, 1);
+    m_months->hide();
 }
 
 void EntryPage::connectActions()
@@ -237,7 +241,9 @@ void EntryPage::connectActions()
     connect(m_actions.today, &QAction::triggered, m_periodSelector, &PeriodSelector::showToday);
     connect(m_actions.goToMonth, &QAction::triggered, m_periodSelector, &PeriodSelector::showMonthMenu);
     connect(m_actions.chart, &QAction::triggered, this, &EntryPage::setChartShown);
+    connect(m_actions.labelsByMonth, &QAction::toggled, this, &EntryPage::updateSections);
     connect(m_actions.syncDetails, &QAction::toggled, this, [this](bool visible) {
+        m_actions.labelsByMonth->setChecked(false);
         m_browser->setDetailsVisible(visible);
         m_isChartReplacingTable = false;
         updateSections();
@@ -246,12 +252,14 @@ void EntryPage::connectActions()
 
 void EntryPage::setDestination(const Destination &destination)
 {
+    m_actions.labelsByMonth->setChecked(false);
     m_destination = destination;
     m_tracker.reset();
     if (destination.page == Destination::Page::Tracker)
         m_tracker = m_state.trackers().forId(destination.trackerId);
     m_isChartReplacingTable = false;
     m_chart->setStatistics({});
+    m_months->setStatistics({});
     m_browser->setUnlikelyEntries({});
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
     m_tiles->setFigures(QList<Figure>(m_tracker && m_tracker->stored.latestEntryAt ? 4 : 0));
@@ -350,6 +358,7 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
         return;
     m_tiles->setFigures(summaryFigures(statistics).mid(0, maxShownFigures));
     m_chart->setStatistics(statistics);
+    m_months->setStatistics(statistics);
     m_notice->setStatistics(statistics);
     // Doses are counted, so their units do not matter.
     m_omissionNotice->setOmissions(
@@ -387,6 +396,7 @@ void EntryPage::focusFirstInput()
 
 void EntryPage::focusSearch()
 {
+    m_actions.labelsByMonth->setChecked(false);
     if (!m_hasRoomForBoth)
         setChartShown(false);
     m_browser->focusSearch();
@@ -598,7 +608,10 @@ void EntryPage::updateSections()
     // A journal without a mood has nothing to draw. Unlike the statistics, the summary is loaded already.
     const bool hasChart =
         hasFigures || (isJournal && !m_state.summaries().value(m_tracker->id).sparkline.isEmpty());
-    const bool showsChart = hasChart && wantsChart;
+    const bool showsMonths = m_actions.labelsByMonth->isVisible() && m_actions.labelsByMonth->isChecked();
+    m_splitter->setVisible(!showsMonths);
+    m_months->setVisible(showsMonths);
+    const bool showsChart = hasChart && wantsChart && !showsMonths;
     const bool showsBoth = m_hasRoomForBoth && showsChart;
     m_tiles->setVisible(hasFigures);
     m_chart->setVisible(showsChart);
@@ -606,7 +619,7 @@ void EntryPage::updateSections()
     m_browser->setMinimumHeight(showsBoth ? browserHeight
                                           : browserHeight * 2 / 3); // Below that, the page scrolls.
     m_browser->setVisible(m_hasRoomForBoth || !showsChart);
-    m_chartButton->setVisible(hasChart && !showsBoth);
+    m_chartButton->setVisible(hasChart && !showsBoth && !showsMonths);
     m_chartButton->setChecked(showsChart);
     m_actions.chart->setEnabled(hasChart);
     m_actions.chart->setChecked(showsChart);
@@ -618,6 +631,7 @@ void EntryPage::setChartShown(bool shown)
         m_prefersChart = shown;
     else
         m_isChartReplacingTable = shown;
+    m_actions.labelsByMonth->setChecked(false);
     updateSections();
 }
 

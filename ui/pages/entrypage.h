@@ -20,6 +20,7 @@ class EntryBrowser;
 class EntryForm;
 class FigureTiles;
 class LabelFilterBox;
+class MonthlySpendingView;
 class OmissionNotice;
 class SettingButtons;
 class SetupPanel;
@@ -127,6 +128,7 @@ private:
     QSplitter *m_splitter;
     TrackerChart *m_chart;
     EntryBrowser *m_browser;
+    MonthlySpendingView *m_months; ///< replaces the splitter on request
 
     Destination m_destination;
     std::optional<Tracker> m_tracker;

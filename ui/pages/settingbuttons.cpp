@@ -19,6 +19,9 @@ SettingButtons::SettingButtons(const MainWindowActions &actions, QWidget *parent
     m_recurringButton =
         addButton("recurringEntriesButton", tr("Recurring Entries…"), actions.recurringEntries);
     m_budgetsButton = addButton("labelBudgetsButton", tr("Budgets…"), actions.labelBudgets);
+    m_monthsButton = addButton("labelsByMonthButton", tr("By Month"), actions.labelsByMonth);
+    m_monthsButton->setCheckable(true);
+    connect(actions.labelsByMonth, &QAction::toggled, m_monthsButton, &QPushButton::setChecked);
     m_pricesButton = addButton("pricesButton", tr("Prices…"), actions.prices);
     connect(m_scheduleButton, &QPushButton::clicked, this, &SettingButtons::scheduleRequested);
     hide();
@@ -41,6 +44,7 @@ void SettingButtons::setTracker(const std::optional<Tracker> &tracker)
     m_scheduleButton->setVisible(tracker && traitsOf(*tracker).hasPortions);
     m_recurringButton->setVisible(m_actions.recurringEntries->isVisible());
     m_budgetsButton->setVisible(m_actions.labelBudgets->isVisible());
+    m_monthsButton->setVisible(m_actions.labelsByMonth->isVisible());
     // A car has a meter too, but its cost is in its entries.
     m_pricesButton->setVisible(tracker && m_actions.prices->isVisible() &&
                                !traitsOf(*tracker).leadsWithRatio);

@@ -10,8 +10,8 @@ namespace daybook {
 
 struct MainWindowActions;
 
-/// Offers the schedule, the recurring entries, the budgets and the prices of a tracker on its page. It is
-/// hidden if the tracker can have none of them.
+/// Offers the schedule, the recurring entries, the budgets, the labels by month and the prices of a tracker
+/// on its page. It is hidden if the tracker can have none of them.
 class SettingButtons final : public QWidget
 {
     Q_OBJECT
@@ -33,6 +33,7 @@ private:
     QPushButton *m_scheduleButton = nullptr;
     QPushButton *m_recurringButton = nullptr;
     QPushButton *m_budgetsButton = nullptr;
+    QPushButton *m_monthsButton = nullptr;
     QPushButton *m_pricesButton = nullptr;
 };
 

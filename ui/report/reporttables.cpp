@@ -14,6 +14,7 @@
 #include "ui/presentation/theme.h"
 #include "ui/subjects/bloodpressure/readinggrid.h"
 #include "ui/subjects/money/labelbudgettable.h"
+#include "ui/subjects/money/monthlyspendingtext.h"
 
 #include <QRegularExpression>
 
@@ -208,6 +209,7 @@ QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const 
         tables += labelBudgetTable(statistics, chart.color(0, lightPalette()), locale);
         tables += labelTotalTable(chart, locale);
     }
+    tables += MonthlySpendingText(statistics, locale).pageTables();
     tables.removeIf([](const PageTable &table) { return table.rows.isEmpty(); });
     return tables;
 }

@@ -1,5 +1,6 @@
 #include "models/figures/numbertext.h"
 #include "models/subjects/money/cashflow.h"
+#include "models/subjects/money/monthlyspending.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
@@ -43,6 +44,13 @@ public:
                 {u"budget"_s, setBudget, tr("Budget per month"), setup.valueText(setup.first.maximum)},
                 {u"payday"_s, setPayday, tr("Day on which your month starts"),
                  setup.locale.toString(setup.original.monthStartDay)}};
+    }
+
+    Result<void> addStatistics(TrackerStatistics &statistics, ReadingSource &source) const override
+    {
+        TRY_ASSIGN(const MonthlySpending spending, readMonthlySpending(statistics, source));
+        statistics.details = QVariant::fromValue(spending);
+        return {};
     }
 
     QList<Figure> figures(const FigureBuilder &builder) const override

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+class QTableView;
+
+namespace daybook {
+
+class MonthlySpendingModel;
+struct TrackerStatistics;
+
+/// Shows the spending by label and month as a table. The labels stay visible while the months scroll.
+class MonthlySpendingView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit MonthlySpendingView(QWidget *parent = nullptr);
+
+    /// Keeps the scroll position and the current cell. The table is empty for other subjects than money.
+    void setStatistics(const TrackerStatistics &statistics);
+
+private:
+    QLabel *m_caption;
+    QTableView *m_table;
+    MonthlySpendingModel *m_model;
+};
+
+} // namespace daybook
