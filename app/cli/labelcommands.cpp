@@ -83,7 +83,7 @@ void addTrackerLabelCommands(Command tracker)
     const Command keep =
         tracker.addCommand("keep-label", "Use the old name of a renamed label again", {"Expenses Sport"},
                            "Daybook then neither warns about this label nor replaces it in an import.");
-    LabelArguments &kept = keep.setHandler(runKeepLabel, CommandKind::ChangesEntries);
+    LabelArguments &kept = keep.setHandler(runKeepLabel);
     addTrackerArgument(keep, kept.tracker);
     keep.addArgument("LABEL", "The old name", kept.rename.from);
 }

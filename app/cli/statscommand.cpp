@@ -114,10 +114,10 @@ QJsonObject monthlySpendingJson(const MonthlySpending &spending)
 {
     const auto byColumn = [&spending](const auto &valueAt) {
         QJsonArray months;
-        for (qsizetype column = MonthlySpending::FirstMonth; column < spending.columns.size(); ++column)
+        for (qsizetype column = MonthlySpending::firstMonthColumn; column < spending.columns.size(); ++column)
             months.append(valueAt(column));
-        return QJsonObject{{"year"_L1, valueAt(MonthlySpending::Year)},
-                           {"previousYear"_L1, valueAt(MonthlySpending::PreviousYear)},
+        return QJsonObject{{"year"_L1, valueAt(MonthlySpending::yearColumn)},
+                           {"previousYear"_L1, valueAt(MonthlySpending::previousYearColumn)},
                            {"months"_L1, months}};
     };
     const auto rowJson = [&byColumn](const MonthlySpending::Row &row) {
@@ -287,7 +287,7 @@ QStringList monthlySpendingSections(const TrackerStatistics &statistics)
         QList<QStringList> rows{{u"Label"_s}};
         for (const qsizetype column : group) {
             const QDate start = spending->columns[column].from;
-            if (column < MonthlySpending::FirstMonth)
+            if (column < MonthlySpending::firstMonthColumn)
                 rows.first() += QString::number(spending->year - column);
             else
                 rows.first() +=
@@ -306,7 +306,7 @@ QStringList monthlySpendingSections(const TrackerStatistics &statistics)
         sections += alignedTable(rows);
     }
     sections.first().prepend(u"Labels by month, %1, compared with %2\n"_s.arg(
-        daysText(MonthlySpending::Year), daysText(MonthlySpending::PreviousYear)));
+        daysText(MonthlySpending::yearColumn), daysText(MonthlySpending::previousYearColumn)));
     return sections;
 }
 

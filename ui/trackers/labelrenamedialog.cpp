@@ -33,13 +33,12 @@ LabelRenameDialog::LabelRenameDialog(const Tracker &tracker, const QStringList &
     if (const QString current = currentLabel(tracker, label); current != label)
         m_to->setText(current);
     m_budget->setObjectName(u"budgetComboBox"_s);
-    m_effect->setAlignment(Qt::AlignTop);
     m_form->setContentsMargins({});
     m_form->addRow(tr("&Label:"), m_from);
     m_form->addRow(tr("&New name:"), m_to);
+    m_form->addRow(m_effect); // The list of suggestions must not cover the budget.
     m_form->addRow(tr("&Budget:"), m_budget);
-    addWidget(m_form->parentWidget());
-    addWidget(m_effect, 1);
+    addWidget(m_form->parentWidget(), 1);
     updateEffect();
     resize(QSize(28, 14) * fontMetrics().height());
     (label.isEmpty() ? m_from : m_to)->setFocus();

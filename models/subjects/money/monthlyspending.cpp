@@ -67,8 +67,8 @@ void setSpendingRows(MonthlySpending &spending, const QHash<QString, ColumnSums>
         spending.labels += spendingRow(spelling, group, field, spending.columns.size());
     spending.total = spendingRow({}, total, field, spending.columns.size());
     const auto rank = [](const MonthlySpending::Row &row) {
-        return std::tuple(!row.label.isEmpty(), row.amounts[MonthlySpending::Year],
-                          row.amounts[MonthlySpending::PreviousYear]);
+        return std::tuple(!row.label.isEmpty(), row.amounts[MonthlySpending::yearColumn],
+                          row.amounts[MonthlySpending::previousYearColumn]);
     };
     std::ranges::stable_sort(spending.labels,
                              [&rank](const auto &a, const auto &b) { return rank(b) < rank(a); });
@@ -108,24 +108,24 @@ Result<MonthlySpending> readMonthlySpending(const TrackerStatistics &statistics,
                 own[index].add(steps);
         });
     };
-    const DateRange previous = columns[MonthlySpending::PreviousYear];
+    const DateRange previous = columns[MonthlySpending::previousYearColumn];
     TRY(source.scan(datesFor(previous), Qt::AscendingOrder, [&](const Reading &reading) {
         if (previous.contains(calendar.dayOf(reading.recordedAt)))
-            add(reading, {MonthlySpending::PreviousYear});
+            add(reading, {MonthlySpending::previousYearColumn});
         return true;
     }));
     QDate lastDay = elapsedEnd; // The Spending figure also counts the payments with a future date.
     TRY(source.scan(datesFor({start, end}), Qt::AscendingOrder, [&](const Reading &reading) {
         const QDate day = calendar.dayOf(reading.recordedAt);
-        const auto month = std::find_if(columns.cbegin() + MonthlySpending::FirstMonth, columns.cend(),
+        const auto month = std::find_if(columns.cbegin() + MonthlySpending::firstMonthColumn, columns.cend(),
                                         [day](const DateRange &days) { return days.contains(day); });
         if (month != columns.cend() && reading.values.front()) {
-            add(reading, {MonthlySpending::Year, month - columns.cbegin()});
+            add(reading, {MonthlySpending::yearColumn, month - columns.cbegin()});
             lastDay = std::max(lastDay, day);
         }
         return true;
     }));
-    columns[MonthlySpending::Year].to = lastDay;
+    columns[MonthlySpending::yearColumn].to = lastDay;
     while (columns.last().from > lastDay)
         columns.removeLast();
     setSpendingRows(spending, sums, statistics.tracker.visibleFields().constFirst());

@@ -8,8 +8,10 @@ namespace daybook {
 /// statistics.md.
 struct MonthlySpending
 {
-    /// The indexes in `columns`.
-    enum Column { Year, PreviousYear, FirstMonth };
+    // The indexes in `columns`:
+    static constexpr qsizetype yearColumn = 0;
+    static constexpr qsizetype previousYearColumn = 1;
+    static constexpr qsizetype firstMonthColumn = 2;
 
     struct Row
     {

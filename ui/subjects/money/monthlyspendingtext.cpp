@@ -22,8 +22,8 @@ QString MonthlySpendingText::caption() const
     //: A currency and two ranges of days
     return tr("In %1 for %2, compared with %3")
         .arg(unitSymbol(m_field.unit, m_locale),
-             periodText({m_spending.columns[MonthlySpending::Year]}, m_locale),
-             periodText({m_spending.columns[MonthlySpending::PreviousYear]}, m_locale));
+             periodText({m_spending.columns[MonthlySpending::yearColumn]}, m_locale),
+             periodText({m_spending.columns[MonthlySpending::previousYearColumn]}, m_locale));
 }
 
 QString MonthlySpendingText::rowTitle(qsizetype row) const
@@ -38,12 +38,12 @@ QString MonthlySpendingText::columnTitle(qsizetype column) const
 {
     const DateRange &days = m_spending.columns[column];
     const auto dayText = [this](QDate day) { return shortDayRange({day, day}, m_locale); };
-    if (column >= MonthlySpending::FirstMonth) {
+    if (column >= MonthlySpending::firstMonthColumn) {
         if (days.from.day() == 1 && days.to.day() == days.to.daysInMonth())
             return m_locale.standaloneMonthName(days.from.month(), QLocale::ShortFormat);
         return dayText(days.from) + u"–\n"_s + dayText(days.to);
     }
-    const int year = m_spending.year - int(column == MonthlySpending::PreviousYear);
+    const int year = m_spending.year - int(column == MonthlySpending::previousYearColumn);
     const DateRange wholeYear{QDate(year, 1, 1), QDate(year, 12, 31)};
     const QString title = periodText({wholeYear, PeriodUnit::Year}, m_locale);
     //: The last day of a part of a year
@@ -65,7 +65,8 @@ QList<PageTable> MonthlySpendingText::pageTables() const
     for (const auto groups = m_spending.columnGroups(); const QList<qsizetype> &group : groups) {
         PageTable table{tr("Labels by Month"), {{tr("Label")}}, {}, caption()};
         for (const qsizetype column : group)
-            table.columns.append({columnTitle(column), Qt::AlignRight, column == MonthlySpending::Year});
+            table.columns.append(
+                {columnTitle(column), Qt::AlignRight, column == MonthlySpending::yearColumn});
         for (int row = 0; row < rowCount(); ++row) {
             table.rows.append({{rowTitle(row)}});
             for (const qsizetype column : group)

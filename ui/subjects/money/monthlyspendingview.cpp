@@ -1,5 +1,6 @@
 #include "ui/subjects/money/monthlyspendingview.h"
 
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/subjects/money/monthlyspendingtext.h"
 #include "ui/widgets/controls.h"
 
@@ -7,7 +8,10 @@
 #include <QBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
+#include <QScrollBar>
 #include <QTableView>
+
+#include <algorithm>
 
 namespace daybook {
 
@@ -41,7 +45,7 @@ public:
             return m_text.cell(index.row(), index.column());
         if (role == Qt::TextAlignmentRole)
             return int(Qt::AlignRight | Qt::AlignVCenter);
-        if (role != Qt::FontRole || (index.row() > 0 && index.column() != MonthlySpending::Year))
+        if (role != Qt::FontRole || (index.row() > 0 && index.column() != MonthlySpending::yearColumn))
             return {};
         QFont font;
         font.setBold(true);
@@ -51,10 +55,13 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override
     {
         const bool isColumn = orientation == Qt::Horizontal;
-        if (role != Qt::DisplayRole || section < 0 ||
-            section >= (isColumn ? m_text.columnCount() : m_text.rowCount()))
+        if (section < 0 || section >= (isColumn ? m_text.columnCount() : m_text.rowCount()))
             return {};
-        return isColumn ? m_text.columnTitle(section) : m_text.rowTitle(section);
+        if (role == Qt::DisplayRole)
+            return isColumn ? m_text.columnTitle(section) : m_text.rowTitle(section);
+        if (role == Qt::ToolTipRole && !isColumn)
+            return plainToolTip(m_text.rowTitle(section));
+        return {};
     }
 
 private:
@@ -79,12 +86,11 @@ MonthlySpendingView::MonthlySpendingView(QWidget *parent)
     m_table->setAlternatingRowColors(true);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignRight | Qt::AlignBottom);
-    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->horizontalHeader()->setResizeContentsPrecision(100);
     QHeaderView *labels = m_table->verticalHeader();
     labels->setSectionResizeMode(QHeaderView::Fixed);
+    labels->setMinimumSectionSize(fontMetrics().height());
     labels->setDefaultSectionSize(fontMetrics().height() * 3 / 2);
-    labels->setMaximumWidth(fontMetrics().averageCharWidth() * 28);
     labels->setTextElideMode(Qt::ElideRight);
 
     auto *column = new QVBoxLayout(this);
@@ -101,6 +107,28 @@ void MonthlySpendingView::setStatistics(const TrackerStatistics &statistics)
     m_model->setText(text);
     m_table->selectionModel()->setCurrentIndex(m_model->index(current.row(), current.column()),
                                                QItemSelectionModel::NoUpdate);
+    fitColumns();
+}
+
+void MonthlySpendingView::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    fitColumns();
+}
+
+/// Elides long labels before the months need scrolling, and uses any spare width to separate the columns.
+void MonthlySpendingView::fitColumns()
+{
+    const int charWidth = fontMetrics().averageCharWidth();
+    const QHeaderView *columns = m_table->horizontalHeader();
+    QHeaderView *labels = m_table->verticalHeader();
+    m_table->resizeColumnsToContents();
+    const int freeWidth = width() - m_table->verticalScrollBar()->sizeHint().width() - columns->length();
+    labels->setMaximumWidth(std::max(freeWidth, 14 * charWidth));
+    const int spareWidth = std::max(freeWidth - labels->sizeHint().width(), 0);
+    for (int column = 0; column < columns->count(); ++column)
+        m_table->setColumnWidth(column, m_table->columnWidth(column) +
+                                            std::min(spareWidth / columns->count(), 4 * charWidth));
 }
 
 } // namespace daybook

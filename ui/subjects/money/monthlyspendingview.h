@@ -18,10 +18,15 @@ class MonthlySpendingView final : public QWidget
 public:
     explicit MonthlySpendingView(QWidget *parent = nullptr);
 
-    /// Keeps the scroll position and the current cell. The table is empty for other subjects than money.
+    /// Keeps the current cell. The table is empty for other subjects than money.
     void setStatistics(const TrackerStatistics &statistics);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void fitColumns();
+
     QLabel *m_caption;
     QTableView *m_table;
     MonthlySpendingModel *m_model;
