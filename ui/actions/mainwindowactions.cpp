@@ -329,7 +329,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     recurringEntries->setVisible(canRecur || (tracker && !tracker->recurrences.isEmpty()));
     labelBudgets->setVisible(tracker && traitsOf(*tracker).hasPayments);
     labelsByMonth->setVisible(labelBudgets->isVisible());
-    renameLabel->setEnabled(tracker.has_value());
+    renameLabel->setVisible(tracker.has_value());
     pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
     const auto hasPrices = [](const TrackerField &field) { return !field.tariffs.isEmpty(); };
     prices->setVisible(hasKind(TrackerKind::Meter) ||

@@ -116,7 +116,7 @@ void MonthlySpendingView::resizeEvent(QResizeEvent *event)
     fitColumns();
 }
 
-/// Elides long labels before the months need scrolling, and uses any spare width to separate the columns.
+/// Cuts off long labels before the months need scrolling, and uses any spare width to separate the columns.
 void MonthlySpendingView::fitColumns()
 {
     const int charWidth = fontMetrics().averageCharWidth();
