@@ -41,6 +41,7 @@
 #include "ui/subjects/meter/tariffdialog.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 #include "ui/trackers/currencydialog.h"
+#include "ui/trackers/labelrenamedialog.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
@@ -465,6 +466,10 @@ private Q_SLOTS:
             auto *dialog = new LabelBudgetDialog(tracker, today, {QStringLiteral("Food")}, &f.window);
             dialog->open();
             childNamed<QPushButton>(*dialog, "addBudgetButton")->click();
+        });
+        add("rename label", LabelRenameDialog::staticMetaObject, [](WindowFixture &f) {
+            const Tracker tracker = testtrackers::predefined(QStringLiteral("money"), QLocale());
+            (new LabelRenameDialog(tracker, {QStringLiteral("Food")}, {}, &f.window))->open();
         });
         add("recurring entries", RecurrenceListDialog::staticMetaObject,
             [](WindowFixture &f) { (new RecurrenceListDialog(&f.window))->open(); });
