@@ -52,6 +52,7 @@ add_library(daybook_tracker STATIC ${subject_sources}
   statistics/history.cpp statistics/history.h
   statistics/labelspending.cpp statistics/labelspending.h
   statistics/meterseries.cpp statistics/meterseries.h
+  statistics/pricing.cpp statistics/pricing.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
   statistics/summary.cpp statistics/summary.h

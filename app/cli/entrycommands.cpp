@@ -200,6 +200,8 @@ void warnAboutQuestion(Console &console, const CheckedEntry &entry, const Record
         u"To correct it, run 'daybook-cli edit %1 VALUE'. To keep it, run 'daybook-cli edit %1 --confirm'."_s;
     if (question->reason == UnusualValue::Reason::SamePayment)
         advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
+    else if (question->reason == UnusualValue::Reason::SameFillUp)
+        advice = u"If it is, run 'daybook-cli edit %1 --confirm'. If not, run 'daybook-cli delete %1'."_s;
     else if (question->reason == UnusualValue::Reason::SamePortion)
         advice =
             u"If you did not, run 'daybook-cli delete %1'. If you did, run 'daybook-cli edit %1 --confirm'."_s;

@@ -58,9 +58,12 @@ TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &tracker
     columns += TextTable::Column{u"TRACKER"_s, Elided};
     for (const TrackerField &field : fields)
         columns += TextTable::Column{field.name.isEmpty() ? u"VALUE"_s : field.name.toUpper(), Right};
-    columns += {{u"VALUE"_s, Wrapped}, {u"LABEL"_s, Elided}, {u"NOTE"_s, Elided}};
+    columns += TextTable::Column{u"VALUE"_s, Wrapped};
+    for (const auto &[title, cell] : rows.first().figures)
+        columns += TextTable::Column{title.toUpper(), Right};
+    columns += {{u"LABEL"_s, Elided}, {u"NOTE"_s, Elided}};
     TextTable table(columns);
-    for (const auto &[key, entry, remark] : rows) {
+    for (const auto &[key, entry, remark, figures] : rows) {
         const Tracker tracker = trackers.forId(entry.trackerId);
         QStringList cells{key, entry.recordedAt.date().toString(Qt::ISODate), clockText(entry.recordedAt),
                           remark, isOneTracker ? QString() : tracker.title()};
@@ -68,6 +71,8 @@ TextTable makeEntryTable(const QList<EntryRow> &rows, const TrackerList &tracker
             cells += quantityText(field, entry.value(field.key));
         cells << (fields.isEmpty() ? describeValues(tracker, entry) : QString());
         const QString label = labelsText(tracker, entry, QLocale::c());
+        for (const auto &[title, cell] : figures)
+            cells += cell;
         if (isOneTracker)
             cells << label << noteCell(entry, {});
         else // The name of the tracker leaves no room for both columns.

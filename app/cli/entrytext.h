@@ -27,7 +27,8 @@ struct EntryRow
 {
     QString key; ///< the first cell, such as the shortId()
     EntryFields entry;
-    QString remark = {}; ///< the cell after the time, such as the sync state
+    QString remark = {};                             ///< the cell after the time, such as the sync state
+    QList<std::pair<QString, QString>> figures = {}; ///< the titles and cells after the values
 };
 
 /// Returns \p rows as a table with the given titles for EntryRow::key and EntryRow::remark. If

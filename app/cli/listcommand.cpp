@@ -7,6 +7,8 @@
 #include "app/platform/terminal.h"
 #include "models/entry/fieldtext.h"
 #include "models/store/readingquery.h"
+#include "models/subjects/meter/rowfigures.h"
+#include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
 namespace daybook {
@@ -86,7 +88,44 @@ Result<EntryFilter> listFilter(const CommandContext &context, const EntryStore &
     return filter;
 }
 
-QString entryPageText(const QList<Entry> &entries, const TrackerList &trackers,
+/// The consumption or the economy of the listed entries.
+struct ListedFigures
+{
+    QList<TrackerField> fields = {};
+    RowFigures values = {};
+
+    QList<std::pair<QString, QString>> cellsOf(const RecordId &id) const
+    {
+        QList<std::pair<QString, QString>> cells;
+        for (const TrackerField &field : fields) {
+            const QString number = rowFigureText(values, field, id, QLocale::c());
+            cells.append(
+                {field.name, number.isEmpty() ? number : withUnit(number, field.unit, QLocale::c())});
+        }
+        return cells;
+    }
+};
+
+/// Reads the figures for the entries \p ids, if they are shown in a table of one tracker.
+Result<ListedFigures> readListedFigures(const EntryStore &store, const TrackerList &trackers,
+                                        const EntryFilter &filter, const QList<RecordId> &ids, bool isByTime)
+{
+    const auto fields =
+        filter.trackerId ? rowFigureFields(trackers.forId(*filter.trackerId)) : QList<TrackerField>();
+    if (!filter.trackerId || fields.isEmpty() || ids.isEmpty())
+        return ListedFigures();
+    DateRange days{filter.from, filter.to};
+    TRY_ASSIGN(const auto outermost, readEntries(store, {ids.first(), ids.last()}));
+    if (isByTime && !outermost.isEmpty()) {
+        const QDate first = outermost.first().fields.recordedAt.date();
+        const QDate last = outermost.last().fields.recordedAt.date();
+        days = {std::min(first, last), std::max(first, last)};
+    }
+    TRY_ASSIGN(const RowFigures values, ReadingQuery(store).rowFigures(*filter.trackerId, days));
+    return ListedFigures{fields, values};
+}
+
+QString entryPageText(const QList<Entry> &entries, const TrackerList &trackers, const ListedFigures &figures,
                       const ListArguments &arguments)
 {
     QString lines;
@@ -95,7 +134,8 @@ QString entryPageText(const QList<Entry> &entries, const TrackerList &trackers,
         if (arguments.isPlain)
             lines += toLine(entry.toRecord(), trackers);
         else
-            rows.append({shortId(entry.id), entry.fields, syncRemark(entry.toRecord())});
+            rows.append(
+                {shortId(entry.id), entry.fields, syncRemark(entry.toRecord()), figures.cellsOf(entry.id)});
     }
     return lines + entryTable(rows, trackers, u"ID"_s, u"SYNC"_s, arguments.tracker.has_value());
 }
@@ -180,6 +220,10 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
     if (!console.isJson())
         console.print(otherRecordsText(otherMatches, trackers, arguments.isPlain));
 
+    ListedFigures figures; // They need all readings, so the formats for scripts do not have them.
+    if (!console.isJson() && !arguments.isPlain) {
+        TRY_ASSIGN(figures, readListedFigures(*store, trackers, filter, ids, order.isByTime()));
+    }
     // Each page is a table of its own, so that a long list needs little memory.
     QJsonArray entries;
     for (qsizetype first = 0; first < ids.size(); first += listPageSize) {
@@ -190,7 +234,8 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
             continue;
         }
         const bool followsTable = !arguments.isPlain && (first > 0 || !otherMatches.isEmpty());
-        console.print((followsTable ? u"\n"_s : QString()) + entryPageText(page, trackers, arguments));
+        console.print((followsTable ? u"\n"_s : QString()) +
+                      entryPageText(page, trackers, figures, arguments));
     }
     QJsonObject json{{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}};
     // Each line of a plain list is an entry.

@@ -1,9 +1,11 @@
-// The commands for the dated settings of trackers: prices, skipped days and pauses.
+// The commands for the dated settings of trackers: prices, advances, skipped days and pauses.
 
 #include "app/cli/commands.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/trackerformat.h"
 #include "models/subjects/habit/habitpause.h"
+#include "models/subjects/meter/billing.h"
+#include "models/subjects/meter/registers.h"
 
 namespace daybook {
 
@@ -47,8 +49,10 @@ struct PriceArguments
     bool removes = false;
 };
 
-/// Adds \p price to the tariffs of \p field, or corrects one of them.
-Result<void> setPrice(TrackerField &field, const Rational &price, QDate from, const PriceArguments &arguments)
+/// Adds \p price to the tariffs of \p field, or corrects one of them. Its first price is in
+/// \p meterCurrency, unless that is empty.
+Result<void> setPrice(TrackerField &field, const Rational &price, QDate from, const PriceArguments &arguments,
+                      const QString &meterCurrency)
 {
     if (!field.tariffs.isEmpty() && from.isNull() && !arguments.corrects)
         return Error{
@@ -61,6 +65,8 @@ Result<void> setPrice(TrackerField &field, const Rational &price, QDate from, co
                      u"UNIT_REQUIRED"_s};
 
     Tariff tariff{.from = from, .currency = QLocale().currencySymbol(QLocale::CurrencyIsoCode)};
+    if (!meterCurrency.isEmpty())
+        tariff.currency = meterCurrency;
     if (!field.tariffs.isEmpty()) {
         const Tariff *previous = from.isNull() ? &field.tariffs.constLast() : settingOn(field.tariffs, from);
         tariff = previous ? *previous : field.tariffs.constFirst();
@@ -87,23 +93,128 @@ Result<ExitCode> runPrice(const CommandContext &context, const PriceArguments &a
             TRY_ASSIGN(const QString key, arguments.field.isEmpty() ? Result(QString())
                                                                     : findFieldKey(tracker, arguments.field));
             const auto field = std::ranges::find_if(tracker.fields, [&](const TrackerField &other) {
-                return !other.isHidden && tracker.aggregationOf(other) == TrackerKind::Meter &&
+                return !other.isHidden && canHavePrices(tracker, other) &&
                        (key.isEmpty() || other.key == key);
             });
             if (field == tracker.fields.end())
-                return Error{ErrorKind::InvalidArgument,
-                             u"Only a meter has prices. Choose another tracker or field."_s};
+                return Error{
+                    ErrorKind::InvalidArgument,
+                    u"Only a meter has prices, or an amount of energy or volume. Choose another tracker or field."_s};
             if (arguments.removes == arguments.price.has_value())
                 return Error{ErrorKind::InvalidArgument, u"Give either a PRICE or --remove."_s};
 
-            if (arguments.price)
-                return setPrice(*field, *arguments.price, from, arguments);
+            if (arguments.price) {
+                TRY(setPrice(*field, *arguments.price, from, arguments, advanceField(tracker).unit));
+                creditFeedIn(tracker);
+                return {};
+            }
             if (field->tariffs.removeIf([&](const Tariff &other) { return other.from == from; }) == 0)
                 return Error{
                     ErrorKind::NotFound,
                     u"No price starts on that day. Run 'daybook-cli tracker list' to see the prices."_s};
             return {};
         });
+}
+
+struct AdvanceArguments
+{
+    QString tracker;
+    QString amount;
+    DateArgument from;
+    DateArgument yearStart;
+    std::optional<int> paymentCount;
+    std::optional<QString> used;
+    std::optional<QString> fedIn;
+    bool corrects = false;
+    bool removes = false;
+};
+
+/// Parses a quantity that is not negative. Returns no value for empty \p text.
+Result<std::optional<Quantity>> parseBilledValue(const TrackerField &field, const QString &text)
+{
+    if (text.isEmpty())
+        return std::optional<Quantity>();
+    TRY_ASSIGN(const Quantity value, parseValueArgument(field, text));
+    if (value.number < Decimal())
+        return expectedError(u"a number without a minus sign"_s, text);
+    return std::optional(value);
+}
+
+/// Adds, corrects or removes one of \p advances.
+Result<void> changeAdvances(QList<Advance> &advances, const TrackerField &field, QDate from,
+                            const AdvanceArguments &arguments)
+{
+    TRY_ASSIGN(const auto amount, parseBilledValue(field, arguments.amount));
+    if (arguments.removes == amount.has_value())
+        return Error{ErrorKind::InvalidArgument, u"Give either an AMOUNT or --remove."_s};
+    if (!amount) {
+        if (advances.removeIf([from](const Advance &other) { return other.from == from; }) > 0)
+            return {};
+        return Error{ErrorKind::NotFound,
+                     u"No advance starts on that day. Run 'daybook-cli tracker list' to see the advances."_s};
+    }
+    if (!advances.isEmpty() && from.isNull() && !arguments.corrects)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"The meter has an advance already. Add --from DATE if it has changed, or --correct if it was wrong."_s};
+    if (arguments.corrects && !advances.isEmpty()) {
+        const Advance *corrected = from.isNull() ? &advances.constLast() : settingOn(advances, from);
+        from = corrected ? corrected->from : from;
+    }
+    insertSetting(advances, {from, amount->number, field.unit});
+    return {};
+}
+
+Result<ExitCode> runAdvance(const CommandContext &context, const AdvanceArguments &arguments)
+{
+    const auto change = [&arguments](Tracker &meter, const Present &present) -> Result<void> {
+        if (!canHaveAdvance(meter))
+            return Error{ErrorKind::InvalidArgument,
+                         u"Only a meter has an advance. Choose another tracker."_s};
+        if (arguments.paymentCount > Billing::monthsPerYear)
+            return Error{ErrorKind::InvalidArgument, u"A year has at most 12 payments. Check --payments."_s};
+        Billing billing = Billing::of(meter);
+        const bool changesYear =
+            !arguments.yearStart.isNull() || arguments.paymentCount || arguments.used || arguments.fedIn;
+        if (!changesYear || !arguments.amount.isEmpty() || arguments.removes)
+            TRY(changeAdvances(billing.advances, advanceField(meter), arguments.from.days(present).from,
+                               arguments));
+        LastBill bill = billing.lastBillOn(present.today());
+        bill.from = present.today();
+        if (!arguments.yearStart.isNull())
+            billing.yearStart = arguments.yearStart.days(present).from;
+        billing.paymentCount = arguments.paymentCount.value_or(billing.paymentCount);
+        if (arguments.used) {
+            TRY_ASSIGN(bill.used, parseBilledValue(billedField(meter), *arguments.used));
+        }
+        if (arguments.fedIn) {
+            TRY_ASSIGN(bill.fedIn, parseBilledValue(billedField(meter), *arguments.fedIn));
+        }
+        billing.setLastBill(bill);
+        billing.writeTo(meter);
+        return {};
+    };
+    return changeSettings(context, arguments.tracker, change);
+}
+
+void addAdvanceCommand(Command tracker)
+{
+    const Command command = tracker.addCommand(
+        "advance", "Set the monthly advance for a meter",
+        {"Electricity 95 --year-start 2026-03-01 --last-year 3200", "Electricity 110 --from 2026-09-01"},
+        "Without --from, the first advance also applies to the past. A further advance\n"
+        "needs --from or --correct. 'daybook-cli stats' compares it with the cost.");
+    AdvanceArguments &arguments = command.setHandler(runAdvance);
+    addTrackerArgument(command, arguments.tracker);
+    command.addOption("AMOUNT", "", "The payment per month, in the currency of the prices", arguments.amount);
+    addDateOption(command, "--from", "The day of the first payment of this amount", arguments.from);
+    command.addFlag("--correct", "Replace the latest advance, or that of the --from day", arguments.corrects);
+    command.addFlag("--remove", "Remove the advance that starts on that day", arguments.removes);
+    addDateOption(command, "--year-start", "The first day of a billing year", arguments.yearStart);
+    command.addOption("--payments", "N", "The payments per year (default: 12)", arguments.paymentCount,
+                      parsePositive);
+    command.addOption("--last-year", "TOTAL", "The consumption on last year's bill", arguments.used);
+    command.addOption("--last-year-fed-in", "TOTAL", "The feed-in on last year's bill", arguments.fedIn);
 }
 
 struct SkipArguments
@@ -173,7 +284,7 @@ void addTrackerSettingCommands(Command tracker)
         {"Electricity 0.3245 --standing-charge 12 --currency EUR", "Electricity 0.35 --from 2026-07-01"},
         "Without --from, the first price also applies to the past. A further price needs\n"
         "--from or --correct. The standing charge and the currency default to those of\n"
-        "the previous price.");
+        "the previous price. The price of feed-in is a credit.");
     PriceArguments &prices = price.setHandler(runPrice);
     addTrackerArgument(price, prices.tracker);
     price.addOption("PRICE", "", "The price, with up to 6 decimals", prices.price, parsePrice);
@@ -189,6 +300,8 @@ void addTrackerSettingCommands(Command tracker)
     price.addOption("--currency", "TEXT", "The currency, such as EUR", prices.currency, parseUnit);
     price.addOption("--field", "NAME", "The field, if the tracker has several meters", prices.field);
     price.addFlag("--remove", "Remove the price that starts on that day", prices.removes);
+
+    addAdvanceCommand(tracker);
 
     const Command skip =
         tracker.addCommand("skip", "Skip a day, so that it breaks no streak", {"Gym yesterday"});

@@ -7,6 +7,10 @@
 #include "models/figures/targettext.h"
 #include "models/store/readingquery.h"
 #include "models/subjects/habit/habitcomparison.h"
+#include "models/subjects/meter/advancebalance.h"
+#include "models/subjects/meter/advancetext.h"
+#include "models/subjects/meter/billing.h"
+#include "models/subjects/meter/registers.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/money/monthlyspending.h"
 #include "models/subjects/subject.h"
@@ -60,6 +64,30 @@ QJsonObject costJson(const Cost &cost)
             {"lacksPrice"_L1, cost.lacksPrice}};
 }
 
+QJsonObject advanceJson(const AdvanceBalance &balance)
+{
+    constexpr std::array lackNames{"readings"_L1, "prices"_L1,      "continuity"_L1,
+                                   "basis"_L1,    "usableTotal"_L1, "earlierAdvance"_L1};
+    const auto money = [](const Rational &amount) { return amount.toString(2).toDouble(); };
+    QJsonObject json;
+    if (balance.hasComparison())
+        json = {{"yearStart"_L1, balance.year.from.toString(Qt::ISODate)},
+                {"yearEnd"_L1, balance.year.to.toString(Qt::ISODate)},
+                {"start"_L1, balance.days.from.toString(Qt::ISODate)},
+                {"end"_L1, balance.days.to.toString(Qt::ISODate)},
+                {"cost"_L1, money(balance.cost.total)},
+                {"paid"_L1, money(balance.paid)},
+                {"currency"_L1, balance.cost.currency}};
+    if (const auto &outlook = balance.outlook)
+        json["outlook"_L1] = QJsonObject{{"basis"_L1, outlook->billedUse ? "bill"_L1 : "readings"_L1},
+                                         {"cost"_L1, money(outlook->cost)},
+                                         {"payments"_L1, money(outlook->payments)},
+                                         {"coveringAdvance"_L1, money(outlook->coveringAdvance)}};
+    if (const auto &lack = balance.lack)
+        json["lacks"_L1] = lackNames.at(size_t(*lack));
+    return json;
+}
+
 QJsonObject labelTotalJson(const LabelTotal &label)
 {
     QJsonObject json{{"label"_L1, label.label},
@@ -96,6 +124,10 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
     QJsonObject json{{"fields"_L1, fieldsJson}};
     if (bucket.cost)
         json["cost"_L1] = costJson(*bucket.cost);
+    if (canHaveAdvance(tracker) && registerRoles(tracker).count(RegisterRole::Other) + 1 < fields.size()) {
+        json["used"_L1] = statsNumber(registerSum(tracker, bucket, RegisterRole::Used).total);
+        json["fedIn"_L1] = statsNumber(registerSum(tracker, bucket, RegisterRole::FedIn).total);
+    }
     if (const auto flow = cashFlowOf(tracker, bucket)) {
         json["spending"_L1] = statsNumber(flow->spending);
         json["income"_L1] = statsNumber(flow->income);
@@ -139,8 +171,8 @@ QJsonObject monthlySpendingJson(const MonthlySpending &spending)
 
 QJsonArray omissionsJson(const TrackerStatistics &statistics)
 {
-    constexpr std::array kindNames{"values"_L1, "formula"_L1, "price"_L1,      "currency"_L1,
-                                   "income"_L1, "target"_L1,  "incomplete"_L1, "impossible"_L1};
+    constexpr std::array kindNames{"values"_L1, "formula"_L1,    "price"_L1,      "currency"_L1, "income"_L1,
+                                   "target"_L1, "incomplete"_L1, "impossible"_L1, "repeated"_L1};
     QJsonArray json;
     for (const Omission &omission : statistics.omissions)
         json.append(QJsonObject{{"kind"_L1, kindNames.at(size_t(omission.kind))},
@@ -180,6 +212,8 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
         json["labelsByMonth"_L1] = monthlySpendingJson(*spending);
     if (statistics.forecast)
         json["forecast"_L1] = costJson(*statistics.forecast);
+    if (const auto balance = advanceBalanceOf(statistics))
+        json["advance"_L1] = advanceJson(*balance);
     QJsonArray items;
     QJsonArray suspects;
     for (const IrregularReading &irregular : statistics.irregularReadings) {
@@ -351,6 +385,8 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     }
     if (!figures.isEmpty())
         sections.append(figures);
+    if (const QString advance = advanceText(statistics, QLocale::c()); !advance.isEmpty())
+        sections.append(toSingleLine(advance).replace(". "_L1, ".\n"_L1) + u'\n');
     if (const auto &streak = statistics.streak)
         sections.append(
             u"streak in %1s: %2 (best: %3%4)\n"_s.arg(periodUnitName(tracker.targetPeriod))

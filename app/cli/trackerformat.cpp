@@ -1,6 +1,7 @@
 #include "app/cli/trackerformat.h"
 
 #include "app/cli/formatting.h"
+#include "models/subjects/meter/billing.h"
 #include "models/subjects/money/labelbudget.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
@@ -42,6 +43,49 @@ QStringList reminderTimes(const Reminder &reminder)
 QString formatSettingStart(QDate day)
 {
     return day.isValid() ? "from "_L1 + day.toString(Qt::ISODate) : u"from the beginning"_s;
+}
+
+QStringList describeBilling(const Billing &billing)
+{
+    QStringList lines;
+    for (const Advance &advance : billing.advances)
+        lines += u"advance=%1  %2"_s.arg(Quantity(advance.amount, advance.currency).toString(),
+                                         formatSettingStart(advance.from));
+    if (billing.yearStart.isValid())
+        lines += "year-start="_L1 + billing.yearStart.toString(Qt::ISODate);
+    if (billing.paymentCount != Billing::monthsPerYear)
+        lines += u"payments=%1"_s.arg(billing.paymentCount);
+    for (const LastBill &bill : billing.lastBills) {
+        const QString year = billing.yearOf(bill.from).from.toString(Qt::ISODate);
+        if (bill.used)
+            lines += u"last-year=%1  before %2"_s.arg(bill.used->toString(), year);
+        if (bill.fedIn)
+            lines += u"last-year-fed-in=%1  before %2"_s.arg(bill.fedIn->toString(), year);
+    }
+    return lines;
+}
+
+QJsonValue billingJson(const Billing &billing)
+{
+    if (billing == Billing())
+        return QJsonValue::Undefined;
+    QJsonArray advances;
+    for (const Advance &advance : billing.advances)
+        advances.append(QJsonObject{{u"from"_s, toJsonOrNull(advance.from)},
+                                    {u"amount"_s, Rational(advance.amount).toDouble()},
+                                    {u"currency"_s, advance.currency}});
+    const auto textOrNull = [](const std::optional<Quantity> &total) {
+        return total ? total->toString() : QJsonValue();
+    };
+    QJsonArray bills;
+    for (const LastBill &bill : billing.lastBills)
+        bills.append(QJsonObject{{u"before"_s, toJsonOrNull(billing.yearOf(bill.from).from)},
+                                 {u"used"_s, textOrNull(bill.used)},
+                                 {u"fedIn"_s, textOrNull(bill.fedIn)}});
+    return QJsonObject{{u"advances"_s, advances},
+                       {u"yearStart"_s, toJsonOrNull(billing.yearStart)},
+                       {u"payments"_s, billing.paymentCount},
+                       {u"bills"_s, bills}};
 }
 
 } // namespace
@@ -122,7 +166,7 @@ QStringList describeTracker(const Tracker &tracker)
                                            formatSettingStart(constant.from));
         }
     }
-    return lines;
+    return lines + describeBilling(Billing::of(tracker));
 }
 
 QJsonObject toJson(const Tracker &tracker)
@@ -185,6 +229,7 @@ QJsonObject toJson(const Tracker &tracker)
             {u"defaultValue"_s, toJsonOrNull(tracker.fields.first(), tracker.defaultValue)},
             {u"reminder"_s, reminder},
             {u"calculatedFields"_s, formulas},
+            {u"billing"_s, billingJson(Billing::of(tracker))},
             {u"days"_s, tracker.targetDays.toString()},
             {u"monthStart"_s, tracker.monthStartDay},
             {u"group"_s, tracker.group},

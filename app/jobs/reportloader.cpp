@@ -34,8 +34,8 @@ Period reportPeriodOf(const DateRange &range, const Calendar &calendar)
 }
 
 /// Returns up to \p limit entries of \p statistics, oldest first.
-Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const TrackerStatistics &statistics,
-                                             int limit, const Progress &progress)
+Result<QList<Entry>> readReportEntries(const RecordReader &reader, const TrackerStatistics &statistics,
+                                       int limit, const Progress &progress)
 {
     constexpr qsizetype batchSize = 500;
     const EntryFilter filter{.trackerId = statistics.tracker.id,
@@ -45,11 +45,10 @@ Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const T
                              .label = statistics.label};
     TRY_ASSIGN(const auto ids,
                reader.ids(filter.toQuery({.direction = Qt::AscendingOrder}).limit(limit), progress));
-    QList<EntryFields> entries;
+    QList<Entry> entries;
     for (qsizetype first = 0; first < ids.size() && !progress.isCanceled(); first += batchSize) {
         TRY_ASSIGN(const auto batch, readEntries(reader, ids.mid(first, batchSize)));
-        for (const Entry &entry : batch)
-            entries += entry.fields;
+        entries += batch;
     }
     return entries;
 }
@@ -80,11 +79,12 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                           label});
     }
     for (const StatisticsRequest &part : std::as_const(parts)) {
-        TRY_ASSIGN(const auto statistics, query.statistics(part, now));
+        TRY_ASSIGN(auto statistics, query.statistics(part, now));
         // The entries of the stored fields already have a column for each calculated field.
-        QList<EntryFields> entries;
+        QList<Entry> entries;
         if (!statistics.tracker.calculatedField(part.fieldKey)) {
             TRY_ASSIGN(entries, readReportEntries(*reader, statistics, remaining + 1, progress));
+            TRY_ASSIGN(statistics.rowFigures, query.rowFigures(part.trackerId, part.period.range));
         }
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
@@ -93,7 +93,11 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                                           "fewer trackers.")
                              .arg(maxReportEntries),
                          u"FILE_ERROR"_s};
-        sections.append({statistics, entries});
+        ReportSection &section = sections.emplaceBack(ReportSection{statistics, {}});
+        for (const Entry &entry : std::as_const(entries)) {
+            section.entries += entry.fields;
+            section.entryIds += entry.id;
+        }
     }
     std::optional<FieldComparison> comparison;
     if (auto compared = request.comparison) {

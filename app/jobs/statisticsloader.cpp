@@ -17,12 +17,14 @@ StatisticsLoader::StatisticsLoader(DatabaseHandle database, QObject *parent)
       m_overview{RefreshScheduler(statisticsPolicy)},
       m_statistics{RefreshScheduler(statisticsPolicy)},
       m_unlikelyEntries{RefreshScheduler(statisticsPolicy)},
+      m_rowFigures{RefreshScheduler(statisticsPolicy)},
       m_searchTotals{RefreshScheduler(statisticsPolicy)}
 {
     connect(&m_overview.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadOverview);
     connect(&m_statistics.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadStatistics);
     connect(&m_unlikelyEntries.scheduler, &RefreshScheduler::due, this,
             &StatisticsLoader::loadUnlikelyEntries);
+    connect(&m_rowFigures.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadRowFigures);
     connect(&m_searchTotals.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadSearchTotals);
     loadOverview();
 }
@@ -33,11 +35,15 @@ void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &reques
     m_request = request;
     m_statistics.isRunning = false;
     m_unlikelyEntries.isRunning = false;
+    m_rowFigures.isRunning = false;
     m_statistics.lastResult = {};
     loadStatistics();
-    if (!isSameTracker)
-        m_unlikelyEntries.lastResult.emplace(); // An empty result then emits nothing.
+    if (!isSameTracker) { // An empty result then emits nothing.
+        m_unlikelyEntries.lastResult.emplace();
+        m_rowFigures.lastResult.emplace();
+    }
     loadUnlikelyEntries();
+    loadRowFigures();
 }
 
 void StatisticsLoader::setFilter(const EntryFilter &filter)
@@ -54,6 +60,7 @@ void StatisticsLoader::reload()
     loadOverview();
     loadStatistics();
     loadUnlikelyEntries();
+    loadRowFigures();
     loadSearchTotals();
 }
 
@@ -62,6 +69,7 @@ void StatisticsLoader::scheduleReload()
     m_overview.scheduler.schedule();
     m_statistics.scheduler.schedule();
     m_unlikelyEntries.scheduler.schedule();
+    m_rowFigures.scheduler.schedule();
     m_searchTotals.scheduler.schedule();
 }
 
@@ -92,6 +100,16 @@ void StatisticsLoader::loadUnlikelyEntries()
     load(m_unlikelyEntries, read, &StatisticsLoader::emitStatistics);
 }
 
+void StatisticsLoader::loadRowFigures()
+{
+    if (!m_request)
+        return m_rowFigures.scheduler.cancel();
+    const auto read = [request = *m_request](const ReadingQuery &query, Instant) {
+        return query.rowFigures(request.trackerId, request.period.range);
+    };
+    load(m_rowFigures, read, &StatisticsLoader::emitStatistics);
+}
+
 void StatisticsLoader::loadSearchTotals()
 {
     if (m_filter.search.isEmpty())
@@ -113,6 +131,7 @@ void StatisticsLoader::emitStatistics()
         return;
     TrackerStatistics statistics = *m_statistics.lastResult;
     statistics.unlikelyEntries = m_unlikelyEntries.lastResult.value_or(QList<UnlikelyEntry>());
+    statistics.rowFigures = m_rowFigures.lastResult.value_or(RowFigures());
     Q_EMIT statisticsLoaded(statistics);
 }
 
@@ -141,7 +160,8 @@ void StatisticsLoader::load(Channel<Value> &channel, Read read, void (Statistics
                 channel.lastResult = *result;
                 (this->*changed)();
             }
-            if (!m_overview.isRunning && !m_statistics.isRunning && !m_unlikelyEntries.isRunning)
+            if (!m_overview.isRunning && !m_statistics.isRunning && !m_unlikelyEntries.isRunning &&
+                !m_rowFigures.isRunning)
                 Q_EMIT finished();
         });
 }

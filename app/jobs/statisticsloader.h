@@ -54,6 +54,7 @@ private:
     void loadOverview();
     void loadStatistics();
     void loadUnlikelyEntries();
+    void loadRowFigures();
     void loadSearchTotals();
     void emitOverview();
     void emitStatistics();
@@ -67,6 +68,7 @@ private:
     Channel<TrackerOverview> m_overview;
     Channel<TrackerStatistics> m_statistics;
     Channel<QList<UnlikelyEntry>> m_unlikelyEntries;
+    Channel<RowFigures> m_rowFigures;
     Channel<SearchTotals> m_searchTotals;
 };
 

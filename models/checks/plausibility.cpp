@@ -1,6 +1,7 @@
 #include "models/checks/plausibility.h"
 
 #include "models/statistics/readings/fieldscale.h"
+#include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
 #include "models/subjects/subject.h"
@@ -373,6 +374,7 @@ QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Ent
     QList<UnlikelyEntry> unlikely;
     AdjacentEntries adjacent;
     QHash<RecordId, UnusualValue> repeated = findRepeatedPayments(tracker, entries);
+    repeated.insert(findRepeatedFillUps(tracker, entries));
     QList<Entry> others = entries;
     others.removeIf([&tracker](const Entry &entry) { return paymentOf(tracker, entry.fields).has_value(); });
     for (const QList<RecordId> copies = findCopiesWithin(tracker, others); const RecordId &id : copies)

@@ -36,6 +36,8 @@ QString omissionText(const Tracker &tracker, const Omission &omission, const QLo
                    "correct or confirm it.",
                    nullptr, count)
             .arg(name);
+    case Omission::Kind::Repeated:
+        return FigureText::tr("The figures leave out %Ln repeated entry(s).", nullptr, count);
     case Omission::Kind::Price:
         text = FigureText::tr("The cost leaves out %Ln price(s) of “%1” whose unit cannot be converted (%2).",
                               nullptr, count);

@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/entry/paymentshares.h"
 #include "models/items/entrytablemodel.h"
+#include "models/subjects/meter/rowfigures.h"
 #include "models/subjects/money/splitpayment.h"
 #include "models/tracker/valuetext.h"
 
@@ -130,6 +131,8 @@ EntryColumns::EntryColumns(TrackerList trackers, const std::optional<RecordId> &
             m_fields += field.toField();
             m_calculators.insert(field.key, calculator);
         }
+        m_rowFigureFields = rowFigureFields(*m_tracker);
+        m_fields += m_rowFigureFields;
     }
 }
 
@@ -189,7 +192,7 @@ Qt::Alignment EntryColumns::alignment(int column) const
 EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
 {
     if (column < 0 || column >= count() || (column == EntryTableModel::TrackerName && m_tracker) ||
-        (isNumeric(column) && m_calculators.contains(trackerField(column)->key)))
+        (isNumeric(column) && m_calculators.contains(trackerField(column)->key)) || isRowFigure(column))
         return {};
     if (const TrackerField *field = trackerField(column); field && column != EntryTableModel::Value)
         return {EntryOrder::valuesPrefix + field->key, direction, m_trackers};

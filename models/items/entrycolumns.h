@@ -43,6 +43,8 @@ public:
     int count() const;
     /// Returns true if \p column holds the numbers of one tracker field.
     bool isNumeric(int column) const { return trackerField(column) != nullptr; }
+    /// Returns true if \p column shows RowFigures. Its texts are empty, because they need other entries.
+    bool isRowFigure(int column) const { return column >= count() - m_rowFigureFields.size(); }
     QString title(int column) const;
     /// Returns the title with the unit of a numeric column.
     QString fullTitle(int column) const;
@@ -69,7 +71,8 @@ private:
 
     TrackerList m_trackers;
     std::optional<Tracker> m_tracker;
-    QList<TrackerField> m_fields; ///< the visible fields of m_tracker, followed by its calculated fields
+    QList<TrackerField> m_fields; ///< the visible and calculated fields of m_tracker, then m_rowFigureFields
+    QList<TrackerField> m_rowFigureFields;
     QMap<QString, Calculator> m_calculators; ///< by field key
     Calendar m_calendar;
 };

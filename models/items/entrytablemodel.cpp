@@ -1,6 +1,8 @@
 #include "models/items/entrytablemodel.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/subjects/meter/rowfigures.h"
+#include "models/tracker/valuetext.h"
 
 #include <utility>
 
@@ -55,6 +57,12 @@ void EntryTableModel::setUnlikelyEntries(const QList<UnlikelyEntry> &entries)
     for (const UnlikelyEntry &unlikely : entries)
         byId.insert(unlikely.entry.id, unlikely);
     if (std::exchange(m_unlikelyEntries, byId) != byId)
+        emitRowsChanged(0, rowCount() - 1);
+}
+
+void EntryTableModel::setRowFigures(const RowFigures &figures)
+{
+    if (std::exchange(m_rowFigures, figures) != figures)
         emitRowsChanged(0, rowCount() - 1);
 }
 
@@ -133,6 +141,10 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     if (!shown || ((isText || role == TargetRole) && !m_columns.appliesTo(shown->fields)))
         return {};
     const TrackerField *field = m_columns.trackerField(index.column());
+    if (isText && field && m_columns.isRowFigure(index.column())) {
+        const QString number = rowFigureText(m_rowFigures, *field, shown->id, QLocale());
+        return role == Qt::DisplayRole || number.isEmpty() ? number : withUnit(number, field->unit);
+    }
     const bool isSuspect = field && m_suspects.contains({shown->id, field->key});
     const UnusualValue *unlikely = unlikelyValue(*shown, index.column());
     switch (role) {

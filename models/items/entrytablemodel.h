@@ -48,6 +48,8 @@ public:
     }
     /// Marks the values of \p entries, and adds their questions to the tool tips. An edit removes the mark.
     void setUnlikelyEntries(const QList<UnlikelyEntry> &entries);
+    /// Provides the values of the columns for which EntryColumns::isRowFigure() is true.
+    void setRowFigures(const RowFigures &figures);
     const EntryColumns &columns() const { return m_columns; }
     /// Returns the order. It reverts to the default if the sorted column disappears or shows another field.
     const EntryOrder &order() const { return m_order; }
@@ -73,6 +75,7 @@ private:
     EntryColumns m_columns;
     QSet<std::pair<RecordId, QString>> m_suspects;
     QHash<RecordId, UnlikelyEntry> m_unlikelyEntries;
+    RowFigures m_rowFigures;
     int m_sortColumn = -1;
     EntryOrder m_order;
     /// The last result of entry(). A view requests many roles and columns of one row in succession.

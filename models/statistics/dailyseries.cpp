@@ -1,5 +1,8 @@
 #include "models/statistics/dailyseries.h"
 
+#include "models/statistics/history.h"
+#include "models/statistics/pricing.h"
+
 namespace daybook {
 
 Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, const DateRange &observedDays,
@@ -64,7 +67,35 @@ Bucket DailySeries::bucket(const DateRange &days) const
         bucket.fields.append(statistics);
         bucket.count = std::max(bucket.count, statistics.count);
     }
+    if (m_kind == TrackerKind::Amount && days.isBounded())
+        bucket.cost = Pricing(*this).cost(days);
     return bucket;
+}
+
+Series::Usage DailySeries::usage(size_t field, const DateRange &days) const
+{
+    WideSum sum;
+    for (auto day = m_days.lower_bound(days.from); day != m_days.end() && day->first <= days.to; ++day)
+        sum.add(day->second[field].sum);
+    const qint64 knownDays = std::max<qint64>(commonDays(days, m_history).dayCount(), 0);
+    return {sum.dividedBy(m_scales[field].stepsPerUnit()), Rational(knownDays, days.dayCount())};
+}
+
+bool DailySeries::showsSeason(size_t field, const DateRange &days) const
+{
+    const auto count = std::count_if(m_days.lower_bound(days.from), m_days.upper_bound(days.to),
+                                     [field](const auto &day) { return day.second[field].count > 0; });
+    return count * 10 >= days.dayCount() * 9; // A day without a value counts as 0, so few may be missing.
+}
+
+DateRange DailySeries::recordedRange(size_t field) const
+{
+    DateRange range;
+    for (const auto &[day, tallies] : m_days) {
+        if (tallies[field].count > 0)
+            range = {range.from.isValid() ? range.from : day, day};
+    }
+    return range;
 }
 
 QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &days, int step) const

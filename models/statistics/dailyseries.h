@@ -15,6 +15,9 @@ public:
     Result<void> read(ReadingSource &source, const DateRange &days, const DateRange &observedDays = {},
                       const Observer &observe = {}) override;
     Bucket bucket(const DateRange &days) const override;
+    Usage usage(size_t field, const DateRange &days) const override;
+    bool showsSeason(size_t field, const DateRange &days) const override;
+    DateRange recordedRange(size_t field) const override;
 
     /// Returns the 7-day averages of \p field for every \p step days of \p days, including the last day. The
     /// six days before \p days must have been read too.

@@ -1,5 +1,7 @@
 #include "models/statistics/meterseries.h"
 
+#include "models/statistics/pricing.h"
+
 namespace daybook {
 
 Result<void> MeterSeries::read(ReadingSource &source, const DateRange &, const DateRange &observedDays,
@@ -22,6 +24,7 @@ Result<void> MeterSeries::read(ReadingSource &source, const DateRange &, const D
     }));
     for (size_t field = 0; field < m_curves.size(); ++field) {
         arrange(field, std::move(untimed[field]));
+        dropRepeatedReplacements(m_curves[field]);
         accumulate(field);
     }
     std::ranges::stable_sort(m_irregularities, {}, &Irregularity::at);
@@ -92,6 +95,34 @@ void MeterSeries::arrange(size_t field, Curve untimed)
     }
     curve.insert(curve.end(), untimed.begin(), untimed.end());
     std::ranges::stable_sort(curve, {}, order);
+}
+
+/// Turns the second record of one replacement into a plain reading of the new meter. Otherwise, the new meter
+/// would seem to have counted up to the last reading of the old one.
+void MeterSeries::dropRepeatedReplacements(Curve &curve)
+{
+    constexpr std::chrono::days maxDelay(14);
+    constexpr std::chrono::hours sameDay(18);
+    const Point *original = nullptr;
+    Milliseconds allowedDelay = maxDelay;
+    for (size_t index = 0; index < curve.size(); ++index) {
+        Point &point = curve[index];
+        if (!point.replaced)
+            continue;
+        if (original) {
+            const Milliseconds delay = point.at - original->at;
+            const qint64 difference = std::abs(*point.replaced - original->continuedValue());
+            const bool endsOldMeter = difference < std::abs(*point.replaced - curve[index - 1].value) &&
+                                      (delay < sameDay || difference <= std::abs(*point.replaced) / 100);
+            if (endsOldMeter && delay <= allowedDelay) {
+                point.replaced.reset();
+                continue;
+            }
+            // A counter that is reset at regular times also ends with similar readings.
+            allowedDelay = std::min<Milliseconds>(maxDelay, delay / 4);
+        }
+        original = &point;
+    }
 }
 
 /// Removes the suspect readings of \p field, and computes the consumption.
@@ -173,7 +204,7 @@ Bucket MeterSeries::bucket(const DateRange &days) const
 {
     const TimeWindow window = windowOf(days);
     const Rational length((window.until - window.from).count(), Milliseconds(std::chrono::days(1)).count());
-    Bucket bucket{.range = days, .cost = cost(days, std::bind_front(&MeterSeries::usage, this))};
+    Bucket bucket{.range = days, .cost = Pricing(*this).cost(days)};
     for (size_t field = 0; field < m_scales.size(); ++field) {
         const Curve &curve = m_curves[field];
         const auto [total, coverage] = usage(field, days);
@@ -194,78 +225,6 @@ Bucket MeterSeries::bucket(const DateRange &days) const
     return bucket;
 }
 
-/// Returns the currency of the latest tariff of the first field that has one.
-QString MeterSeries::currency() const
-{
-    for (const FieldScale &scale : m_scales) {
-        if (const QList<Tariff> &tariffs = scale.field().tariffs;
-            !tariffs.isEmpty() && !tariffs.last().currency.isEmpty())
-            return tariffs.last().currency;
-    }
-    return {};
-}
-
-QList<Omission> MeterSeries::omittedTariffs(const DateRange &days) const
-{
-    QList<Omission> omissions;
-    for (const FieldScale &scale : m_scales) {
-        const TrackerField &field = scale.field();
-        for (const Tariff &tariff : field.tariffs) {
-            if (!days.contains(tariff.from) && &tariff != settingOn(field.tariffs, days.from))
-                continue;
-            if (!field.accepts(tariff.unit))
-                addOmission(omissions, {Omission::Kind::Price, field.key, tariff.unit});
-            else if (canonicalUnit(tariff.currency) != canonicalUnit(currency()))
-                addOmission(omissions, {Omission::Kind::Currency, field.key, tariff.currency});
-        }
-    }
-    return omissions;
-}
-
-/// Prices \p days in parts that lie in one calendar month and have one tariff.
-std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction &usageOf) const
-{
-    Cost cost{.currency = currency()};
-    bool isKnown = false;
-    for (size_t field = 0; field < m_scales.size(); ++field) {
-        const TrackerField &definition = m_scales[field].field();
-        const QList<Tariff> &tariffs = definition.tariffs;
-        if (tariffs.isEmpty())
-            continue;
-        for (DateRange part{days.from}; part.from <= days.to; part.from = part.to.addDays(1)) {
-            const auto next = std::ranges::upper_bound(tariffs, part.from, std::less(), &Tariff::from);
-            part.to = std::min(days.to, dayInMonth(part.from, 31));
-            if (next != tariffs.end())
-                part.to = std::min(part.to, next->from.addDays(-1));
-            const auto [total, coverage] = usageOf(field, part);
-            if (coverage.sign() == 0 && total.sign() == 0)
-                continue;
-            const Tariff *tariff = settingOn(tariffs, part.from);
-            std::optional<UnitConversion> conversion;
-            if (tariff)
-                conversion = conversionBetween(definition.displayUnit(), tariff->unit);
-            if (!conversion || canonicalUnit(tariff->currency) != canonicalUnit(cost.currency)) {
-                cost.lacksPrice = true;
-                continue;
-            }
-            const int daysPerCharge = tariff->period == PeriodUnit::Day ? 1 : part.from.daysInMonth();
-            const Rational periods(part.dayCount(), daysPerCharge);
-            cost.total =
-                cost.total +
-                total * conversion->factor * tariff->kilowattHours.value_or(Rational(1)) * tariff->price +
-                tariff->standingCharge * periods * coverage;
-            isKnown = true;
-        }
-    }
-    const auto isUnpriced = [&](size_t field) {
-        return m_scales[field].field().tariffs.isEmpty() && usageOf(field, days).total.sign() != 0;
-    };
-    for (size_t field = 0; isKnown && field < m_scales.size(); ++field)
-        cost.lacksPrice = cost.lacksPrice || isUnpriced(field);
-    return isKnown ? std::optional(cost) : std::nullopt;
-}
-
-/// Returns true if the readings of \p field around \p days are near enough to each other to show the season.
 bool MeterSeries::showsSeason(size_t field, const DateRange &days) const
 {
     constexpr std::chrono::days maxInterval(100); // Some meters are read once a quarter.
@@ -275,25 +234,25 @@ bool MeterSeries::showsSeason(size_t field, const DateRange &days) const
            next->at - std::prev(next)->at <= maxInterval;
 }
 
-std::optional<Cost> MeterSeries::forecast(QDate today) const
+DateRange MeterSeries::recordedRange(size_t field) const
 {
-    bool isComplete = true;
-    const auto estimate = [&](size_t field, const DateRange &days) {
-        const Usage known = usage(field, days);
-        if (known.coverage == Rational(1) || m_curves[field].empty())
-            return known;
-        const DateRange earlierDays{days.from.addYears(-1), days.to.addYears(-1)};
-        const Usage earlier = usage(field, earlierDays);
-        if (!showsSeason(field, earlierDays) || earlier.coverage.sign() == 0) {
-            isComplete = false;
-            return known;
-        }
-        const Rational perDay = earlier.total / (earlier.coverage * Rational(earlierDays.dayCount()));
-        return Usage{known.total + perDay * Rational(days.dayCount()) * (Rational(1) - known.coverage),
-                     Rational(1)};
-    };
-    const std::optional<Cost> year = cost(m_calendar.period(PeriodUnit::Year, today).range, estimate);
-    return isComplete ? year : std::nullopt;
+    const Curve &curve = m_curves[field];
+    if (curve.empty())
+        return {};
+    return {m_calendar.dayAt(curve.front().at), m_calendar.dayAt(curve.back().at)};
+}
+
+QHash<qint64, qint64> MeterSeries::increases(size_t field, const DateRange &days) const
+{
+    const TimeWindow window = windowOf(days);
+    const Curve &curve = m_curves[field];
+    QHash<qint64, qint64> found;
+    for (auto point = firstPointFrom(curve, window.from); point != curve.end() && point->at < window.until;
+         ++point) {
+        if (point->increase)
+            found.insert(point->key, *point->increase);
+    }
+    return found;
 }
 
 std::optional<Bucket> MeterSeries::latestMonth(QDate today) const

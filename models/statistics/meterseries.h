@@ -27,15 +27,15 @@ public:
     Result<void> read(ReadingSource &source, const DateRange &days, const DateRange &observedDays = {},
                       const Observer &observe = {}) override;
     Bucket bucket(const DateRange &days) const override;
+    Usage usage(size_t field, const DateRange &days) const override;
+    bool showsSeason(size_t field, const DateRange &days) const override;
+    DateRange recordedRange(size_t field) const override;
 
-    /// Estimates the cost of the calendar year of \p today. See "Costs" in statistics.md.
-    std::optional<Cost> forecast(QDate today) const;
+    /// Returns the steps by which each reading of \p days exceeds the previous valid one, by Reading::key.
+    QHash<qint64, qint64> increases(size_t field, const DateRange &days) const;
     /// Returns the last month up to \p today for which the consumption is known. Its Bucket::range ends with
     /// the last reading.
     std::optional<Bucket> latestMonth(QDate today) const;
-
-    /// Returns the tariffs of \p days that a Cost leaves out.
-    QList<Omission> omittedTariffs(const DateRange &days) const;
 
     /// Returns up to \p limit irregularities that affect \p days, oldest first.
     QList<Irregularity> irregularities(const DateRange &days, qsizetype limit) const;
@@ -55,25 +55,15 @@ private:
         qint64 continuedValue() const { return replaced.value_or(value); }
     };
     using Curve = std::vector<Point>;
-    /// The consumption of one field in a range of days.
-    struct Usage
-    {
-        Rational total;
-        Rational coverage; ///< the share of the time for which the consumption is known
-    };
-    using UsageFunction = std::function<Usage(size_t field, const DateRange &days)>;
 
     static Curve::const_iterator firstPointFrom(const Curve &curve, Instant at);
     static Point interpolate(const Curve &curve, Instant at, qint64 roundingSteps);
     static std::vector<MeterVerdict> judge(const Curve &curve);
+    static void dropRepeatedReplacements(Curve &curve);
     TimeWindow windowOf(const DateRange &days) const;
     Instant positionByValue(const Point &point, const Curve &timed) const;
     void arrange(size_t field, Curve untimed);
     void accumulate(size_t field);
-    Usage usage(size_t field, const DateRange &days) const;
-    QString currency() const;
-    bool showsSeason(size_t field, const DateRange &days) const;
-    std::optional<Cost> cost(const DateRange &days, const UsageFunction &usageOf) const;
 
     std::vector<Curve> m_curves; ///< by field
     QList<Irregularity> m_irregularities;

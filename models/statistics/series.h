@@ -19,13 +19,20 @@ class Series
 {
 public:
     using Observer = std::function<void(const Reading &)>;
+    /// The consumption of one field in a range of days.
+    struct Usage
+    {
+        Rational total;
+        Rational coverage; ///< the share of the time for which the consumption is known
+    };
 
     /// \p history lasts from the first entry of \p tracker to today.
     Series(const TrackerView &tracker, const Calendar &calendar, const DateRange &history)
         : m_kind(tracker.kind),
           m_calendar(calendar),
           m_history(history),
-          m_scales(FieldScale::forView(tracker))
+          m_scales(FieldScale::forView(tracker)),
+          m_unbilledKeys(tracker.unbilledKeys)
     {
     }
     virtual ~Series() = default;
@@ -38,7 +45,15 @@ public:
                               const DateRange &observedDays = {}, const Observer &observe = {}) = 0;
     /// Returns the statistics of the bounded range \p days. Bucket::period is not set.
     virtual Bucket bucket(const DateRange &days) const = 0;
+    virtual Usage usage(size_t field, const DateRange &days) const = 0;
+    /// Returns true if the values of \p field around \p days are near enough to each other to show the
+    /// season.
+    virtual bool showsSeason(size_t field, const DateRange &days) const = 0;
+    /// Returns the days of the first and the last value of \p field that were read, or null dates.
+    virtual DateRange recordedRange(size_t field) const = 0;
 
+    /// Returns false for a field in TrackerView::unbilledKeys.
+    bool isBilled(size_t field) const { return !m_unbilledKeys.contains(m_scales[field].field().key); }
     const std::vector<FieldScale> &scales() const { return m_scales; } ///< by field
 
 protected:
@@ -46,6 +61,7 @@ protected:
     Calendar m_calendar;
     DateRange m_history;
     std::vector<FieldScale> m_scales;
+    QStringList m_unbilledKeys;
 };
 
 } // namespace daybook

@@ -6,6 +6,7 @@
 #include "models/statistics/history.h"
 #include "models/statistics/labelspending.h"
 #include "models/statistics/meterseries.h"
+#include "models/statistics/pricing.h"
 #include "models/statistics/readings/dailytotals.h"
 #include "models/statistics/readings/downsampler.h"
 #include "models/statistics/targets.h"
@@ -96,8 +97,8 @@ Result<void> addMeterStatistics(TrackerStatistics &statistics, const MeterSeries
     const Period &period = statistics.period;
     const QDate today = statistics.today;
     if (days.from.year() <= today.year() && days.to.year() >= today.year())
-        statistics.forecast = meter.forecast(today);
-    statistics.omissions += meter.omittedTariffs(days);
+        statistics.forecast =
+            Pricing(meter).forecast(statistics.calendar.period(PeriodUnit::Year, today).range);
     if (period.range.contains(today) && (period.isRolling || !period.range.isBounded()))
         statistics.latestMonth = meter.latestMonth(today);
     const auto found = meter.irregularities(days, TrackerStatistics::maxIrregularReadings);
@@ -208,6 +209,8 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     const QDate lastGoalDay = hasEnded ? period.range.to : today;
     TRY_ASSIGN(statistics.goal, findGoalProgress(source, tracker, calendar, lastGoalDay));
     addTargetOmissions(statistics);
+    if (!isAveraged(tracker.kind))
+        statistics.omissions += Pricing(*series).omittedTariffs(days);
     if (tracker.kind == TrackerKind::Meter)
         TRY(addMeterStatistics(statistics, static_cast<const MeterSeries &>(*series), source));
     return statistics;

@@ -78,7 +78,7 @@ struct Bucket
     Rational coverage = Rational(1);
     qint64 count = 0;                   ///< the number of readings of the field that has the most
     QList<FieldStatistics> fields = {}; ///< by field
-    std::optional<Cost> cost = {};      ///< of a meter, for the time that the readings cover
+    std::optional<Cost> cost = {};      ///< for the time that the readings cover, if there are tariffs
     qint64 recordedDays = 0;            ///< the days with a value of the first field; not for meters
 
     bool operator==(const Bucket &) const = default;
@@ -202,6 +202,7 @@ struct Omission
         Target,   ///< a limit or the goal is in `unit`
         Incomplete, ///< `count` entries of the period have no result for a formula that is summed
         Impossible, ///< `count` values of the period are an ImpossibleValue
+        Repeated,   ///< `count` entries of the period repeat another one
     };
 
     Kind kind = Kind::Values;
@@ -214,6 +215,10 @@ struct Omission
 
 /// Appends \p added to \p omissions, or adds its count to an element that is otherwise equal.
 void addOmission(QList<Omission> &omissions, const Omission &added);
+
+/// The values that follow from an entry and the entries before it, in steps. The keys are those of the
+/// rowFigureFields(), and the ids of the entries.
+using RowFigures = QHash<QString, QHash<RecordId, qint64>>;
 
 /// The statistics of one tracker for one period.
 struct TrackerStatistics
@@ -242,6 +247,7 @@ struct TrackerStatistics
     QList<IrregularReading> irregularReadings = {};
     /// Set by StatisticsLoader, and independent of the period; see ReadingQuery::unlikelyEntries().
     QList<UnlikelyEntry> unlikelyEntries = {};
+    RowFigures rowFigures = {}; ///< set by StatisticsLoader and for a report; see ReadingQuery::rowFigures()
     // Set by ReadingQuery:
     Rational dueTotal = {}; ///< the sum of the due items of `period`, if it is the period of a budget
     std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies

@@ -9,7 +9,10 @@
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
 #include "models/subjects/car/fillupreadings.h"
+#include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/habit/habitcomparison.h"
+#include "models/subjects/meter/registers.h"
+#include "models/subjects/meter/rowfigures.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/labelrename.h"
@@ -24,14 +27,56 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The dates of the entries that repeat another one, by Reading::key.
+using Repetitions = QHash<qint64, QDate>;
+
+Result<Repetitions> readRepetitions(const RecordReader &reader, const Tracker &tracker,
+                                    const Progress &progress)
+{
+    const std::optional<TrackerView> view = fillUpViewOf(tracker);
+    if (!view)
+        return Repetitions();
+    ReadingScanner scanner(reader, *view, progress);
+    return findRepeatedFillUps(scanner);
+}
+
+void addRepetitionOmission(TrackerStatistics &statistics, const Repetitions &repetitions)
+{
+    for (const QDate date : repetitions) {
+        if (statistics.period.range.contains(date))
+            addOmission(statistics.omissions, {Omission::Kind::Repeated});
+    }
+}
+
+Result<RowFigures> withEntryIds(const RecordReader &reader, const ReadingFigures &figures,
+                                const Progress &progress)
+{
+    RowFigures byId;
+    for (const auto &[fieldKey, values] : figures.asKeyValueRange()) {
+        QList<qint64> keys = values.keys();
+        std::ranges::sort(keys); // The order of storage is the fastest to read.
+        TRY_ASSIGN(auto row, reader.cursorAt(entryCollection().name, keys, {u"confirmed"_s}));
+        for (QHash<RecordId, qint64> &column = byId[fieldKey];;) {
+            TRY(progress.check());
+            TRY_ASSIGN(const bool hasRow, row.next());
+            if (!hasRow)
+                break;
+            column.insert(row.id(), values.value(row.key()));
+        }
+    }
+    return byId;
+}
+
 /// Owns the sources that provide the readings of a view.
 class ViewReadings
 {
 public:
+    /// Omits the entries of \p repetitions.
     ViewReadings(const RecordReader &reader, const TrackerView &view, const Progress &progress,
-                 const std::optional<QString> &label = {})
+                 const Repetitions &repetitions, const std::optional<QString> &label = {})
         : m_scanner(reader, isCalculated(view) ? view.inputView() : view, progress, label)
     {
+        m_scanner.setSkippedKeys({repetitions.keyBegin(), repetitions.keyEnd()});
         if (!isCalculated(view))
             return;
         if (Calculator(view, view.fields.last().key).usesOdometer())
@@ -61,6 +106,7 @@ TrackerView viewOf(const Tracker &tracker, const QString &fieldKey)
     TrackerView view(tracker, fieldKey);
     view.countsNotes = traitsOf(view).isMainlyNote;
     view.hasMeansByLabel = traitsOf(view).hasMeansByLabel;
+    prepareRegisters(view);
     return view;
 }
 
@@ -223,6 +269,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
+    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
         TrackerView view = viewOf(tracker, fieldKey);
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
@@ -240,14 +287,14 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                     field.labelTargets.insert(labelKey, budgets);
             }
         }
-        ViewReadings readings(m_reader, view, m_progress, label);
+        ViewReadings readings(m_reader, view, m_progress, repetitions, label);
         TRY_ASSIGN(TrackerStatistics computed,
                    computeStatistics(readings.source(), view, request.period,
                                      Calendar(AccountSettings::from(settingRecords)), now,
                                      request.bucketUnit));
         std::optional<ViewReadings> unfiltered; // The doses without the label would count as not recorded.
         if (label && traitsOf(tracker).hasPortions)
-            unfiltered.emplace(m_reader, view, m_progress, std::nullopt);
+            unfiltered.emplace(m_reader, view, m_progress, repetitions);
         TRY(subjectOf(computed.tracker)
                 .addStatistics(computed, (unfiltered ? *unfiltered : readings).source()));
         addIncomeOmissions(computed);
@@ -266,6 +313,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                 statistics.omissions += omission;
         }
     }
+    addRepetitionOmission(statistics, repetitions);
     const bool isLeadingRatio =
         tracker.calculatedField(request.fieldKey) && request.fieldKey == leadingKeyOf(tracker);
     for (const QString &key : isLeadingRatio ? TrackerView::keysOf(tracker) : QStringList()) {
@@ -291,6 +339,36 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY(addDueItemsToLabels(m_reader, tracker, statistics));
     TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
     return statistics;
+}
+
+Result<RowFigures> ReadingQuery::rowFigures(const RecordId &trackerId, const DateRange &range) const
+{
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
+    const Tracker tracker = trackers.forId(trackerId);
+    if (rowFigureFields(tracker).isEmpty())
+        return RowFigures();
+    TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
+    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
+    // A list shows the date of an entry's own clock, but a meter uses the time zone of the account.
+    const DateRange days{range.from.isValid() ? range.from.addDays(-2) : QDate(1000, 1, 1),
+                         range.to.isValid() ? range.to.addDays(2) : QDate(9999, 1, 1)};
+    ReadingFigures figures;
+    for (const QString &key : TrackerView::keysOf(tracker)) {
+        const TrackerView view(tracker, key);
+        ViewReadings readings(m_reader, view, m_progress, repetitions);
+        if (view.kind == TrackerKind::Meter) {
+            const Calendar calendar(AccountSettings::from(settingRecords));
+            TRY_ASSIGN(const ReadingFigures used, rowConsumptions(readings.source(), view, calendar, days));
+            figures.insert(used);
+        } else if (tracker.calculatedField(key) && Calculator(tracker, key).usesOdometer()) {
+            TRY(readings.source().scan(days, Qt::AscendingOrder, [&](const Reading &reading) {
+                if (const auto &value = reading.values.front())
+                    figures[key].insert(reading.key, *value);
+                return true;
+            }));
+        }
+    }
+    return withEntryIds(m_reader, figures, m_progress);
 }
 
 Result<FieldComparison> ReadingQuery::comparison(const FieldComparisonRequest &request, Instant now) const
@@ -353,8 +431,11 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
         const TrackerView view = viewOf(tracker, leadingKeyOf(tracker));
-        ViewReadings readings(m_reader, view, m_progress);
-        auto summary = readSummary(readings.source(), view, calendar, now);
+        auto summary = [&]() -> Result<TrackerSummary> {
+            TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
+            ViewReadings readings(m_reader, view, m_progress, repetitions);
+            return readSummary(readings.source(), view, calendar, now);
+        }();
         if (!summary && summary.error().kind == ErrorKind::InvalidValue)
             continue; // The tracker's own page explains that error.
         if (!summary)

@@ -44,6 +44,9 @@ public:
     /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
+    /// Returns the values of the rowFigureFields() of the tracker \p trackerId, at least for its entries in
+    /// \p range. Reads all entries of a tracker that has such fields.
+    Result<RowFigures> rowFigures(const RecordId &trackerId, const DateRange &range) const;
     Result<FieldComparison> comparison(const FieldComparisonRequest &request, Instant now) const;
     Result<SearchTotals> searchTotals(const EntryFilter &filter) const;
 

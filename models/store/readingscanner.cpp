@@ -67,6 +67,8 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
             return {};
         if (!readRow(row, reading))
             return valueTooLargeError();
+        if (m_skippedKeys.contains(reading.key))
+            continue;
         if (!isWithinLimits(reading, m_limits))
             TRY(removeImpossibleValues(reading));
         if (hasLabel)

@@ -25,6 +25,9 @@ public:
     ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
                    const std::optional<QString> &label = {});
 
+    /// Makes scan() omit the readings with one of \p keys.
+    void setSkippedKeys(const QSet<qint64> &keys) { m_skippedKeys = keys; }
+
     Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override;
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
 
@@ -56,6 +59,7 @@ private:
     QHash<qsizetype, QSet<qint64>>
         m_impossibleKeys; ///< by visible field; read when a value exceeds its limits
     Progress m_progress;
+    QSet<qint64> m_skippedKeys;
     std::optional<QString> m_label; ///< folded
     std::vector<Member> m_members;  ///< grows while rows are read
 };

@@ -127,6 +127,8 @@ inline bool isRecordedByOneKey(const Tracker &tracker)
 {
     return tracker.defaultValue || traitsOf(tracker).hasPortions || traitsOf(tracker).hasCheckedDays;
 }
+/// Returns true if \p field adds up a quantity for which suppliers send bills, or one that has a price.
+bool isConsumption(const Tracker &tracker, const TrackerField &field);
 /// Returns the traits of Tracker::declaredSubject, regardless of the current fields.
 const SubjectTraits &declaredTraitsOf(const Tracker &tracker);
 /// Returns the key of the view with which a page opens. That is the first visible field, unless the tracker

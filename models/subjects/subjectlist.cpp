@@ -61,7 +61,11 @@ bool isOdometer(const Lead &lead)
            !fuel->isHidden;
 }
 
-bool isUtility(const Lead &lead) { return lead.kind == TrackerKind::Meter && !isOdometer(lead); }
+bool isUtility(const Lead &lead)
+{
+    return (lead.kind == TrackerKind::Meter && !isOdometer(lead)) || isConsumption(lead.tracker, lead.field);
+}
+
 bool isEnergy(const Lead &lead)
 {
     return isUtility(lead) && dimensionOf(lead.field.unit) == Dimension::Energy;
@@ -140,6 +144,13 @@ const Subject &subjectOf(const Tracker &tracker)
         return listing.inference == Listing::ByFields && listing.fits(lead);
     };
     return *std::ranges::find_if(subjectListings(), isInferred)->subject;
+}
+
+bool isConsumption(const Tracker &tracker, const TrackerField &field)
+{
+    static const QStringList billedUnits{u"Wh"_s, u"kWh"_s, u"MWh"_s, u"m³"_s, u"ft³"_s};
+    return tracker.aggregationOf(field) == TrackerKind::Amount &&
+           (billedUnits.contains(field.unit) || !field.tariffs.isEmpty());
 }
 
 const SubjectTraits &declaredTraitsOf(const Tracker &tracker)

@@ -130,7 +130,7 @@ struct TrackerField
     /// field is not stored yet.
     QList<Target> targetHistory = {};
     QList<Goal> goals = {};                 ///< of a measurement, oldest first
-    QList<Tariff> tariffs = {};             ///< of a meter, oldest first
+    QList<Tariff> tariffs = {};             ///< of a meter or a consumption, oldest first
     bool isIncome = false;                  ///< the values are money received, and never count as spending
     QMap<QString, SensorUnit> sensors = {}; ///< by a key that the server derives from the token
     /// The budgets for the spending with one label, by the foldCase() of that label. Each list is sorted like

@@ -48,6 +48,7 @@ void TrackerView::focusOnStoredField(const Tracker &tracker, const QString &fiel
     const auto found = std::ranges::find(visible, fieldKey, &TrackerField::key);
     const TrackerField &leading = found == visible.end() ? visible.first() : *found;
     kind = tracker.aggregationOf(leading);
+    isLeading = leading.key == visible.first().key;
     bool isReached = false;
     for (TrackerField &field : fields) {
         isReached = isReached || field.key == leading.key;

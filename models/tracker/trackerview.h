@@ -28,8 +28,10 @@ public:
     /// odometer, all stored fields are visible.
     TrackerView inputView() const;
 
-    bool countsNotes = false;     ///< an entry without a value can be the latest one, and settles a reminder
-    bool hasMeansByLabel = false; ///< a measurement has TrackerStatistics::labels
+    bool isLeading = false;        ///< the view starts with the first visible field of its tracker
+    bool countsNotes = false;      ///< an entry without a value can be the latest one, and settles a reminder
+    bool hasMeansByLabel = false;  ///< a measurement has TrackerStatistics::labels
+    QStringList unbilledKeys = {}; ///< of the fields that need no tariff for a complete Cost
 
 private:
     void focusOnStoredField(const Tracker &tracker, const QString &fieldKey);

@@ -53,6 +53,11 @@ QString UnusualValue::question(const QLocale &locale) const
         return Plausibility::tr("A payment of %1 is already recorded for %2. Is this another one?")
             .arg(formatQuantity(field, adjacentValue, locale),
                  locale.toString(adjacentTime.date(), QLocale::ShortFormat));
+    case Reason::SameFillUp:
+        return Plausibility::tr("A fill-up of %1 is already recorded for %2, so this one does not count. Is "
+                                "it another purchase?")
+            .arg(formatQuantity(field, adjacentValue, locale),
+                 locale.toString(adjacentTime.date(), QLocale::ShortFormat));
     case Reason::ImportedCopy:
         return Plausibility::tr("This imported entry equals another one. Do both count?");
     case Reason::InFuture:

@@ -29,6 +29,7 @@ struct UnusualValue
         UnusualPortion, ///< `adjacentValue` is the usual one
         SamePortion,    ///< an entry at `adjacentTime` records this portion already
         SamePayment,    ///< a bank row or a recurring entry has this payment already
+        SameFillUp,     ///< an entry at `adjacentTime` has this fuel at this odometer already
         ImportedCopy    ///< the entry was imported before its original had synced
     };
 
@@ -38,10 +39,10 @@ struct UnusualValue
     Quantity value = {};
     /// The next reading for AboveNextReading, the second value for Swapped, and otherwise the previous value.
     Quantity adjacentValue = {};
-    EntryTime adjacentTime = {}; ///< of the other entry, for SamePayment and SamePortion
+    EntryTime adjacentTime = {}; ///< of the other entry, if this one may repeat it
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
-    bool isAboutDuplicate() const { return reason == Reason::SamePayment || reason == Reason::ImportedCopy; }
+    bool isAboutDuplicate() const { return reason >= Reason::SamePayment; }
     bool isAboutDate() const { return reason == Reason::InFuture || reason == Reason::InDistantPast; }
     /// Returns the translated question with which the window, the command line and the import ask the user.
     QString question(const QLocale &locale) const;

@@ -461,6 +461,12 @@ private Q_SLOTS:
             dialog->open();
             childNamed<QPushButton>(*dialog, "addPriceButton")->click();
         });
+        add("advance", AdvanceDialog::staticMetaObject, [](WindowFixture &f) {
+            const Tracker tracker = testtrackers::predefined(QStringLiteral("electricity"), QLocale());
+            auto *dialog = new AdvanceDialog(tracker, today, &f.window);
+            dialog->open();
+            childNamed<QPushButton>(*dialog, "addAdvanceButton")->click();
+        });
         add("budgets by label", LabelBudgetDialog::staticMetaObject, [](WindowFixture &f) {
             const Tracker tracker = testtrackers::predefined(QStringLiteral("money"), QLocale());
             auto *dialog = new LabelBudgetDialog(tracker, today, {QStringLiteral("Food")}, &f.window);
@@ -608,3 +614,4 @@ DAYBOOK_TEST(TestAccessibility)
 } // namespace daybook::tst_accessibility
 
 #include "tst_accessibility.moc"
+#include "ui/subjects/meter/advancedialog.h"

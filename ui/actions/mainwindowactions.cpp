@@ -1,5 +1,7 @@
 #include "ui/actions/mainwindowactions.h"
 
+#include "models/subjects/meter/billing.h"
+#include "models/subjects/meter/registers.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/tracker.h"
@@ -137,6 +139,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                Menus::tr("Rename a label in the whole tracker, or merge two labels"))),
       prices(createAction(window, "pricesAction", "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
+      advance(createAction(window, "advanceAction", "", Menus::tr("Ad&vance…"),
+                           Menus::tr("Compare the monthly payments with the cost"))),
       pauseHabit(createAction(window, "pauseHabitAction", "", Menus::tr("Pau&se Habit…"),
                               Menus::tr("Skip a range of days, or resume the habit"))),
       compare(createAction(window, "compareAction", "", Menus::tr("&Compare…"),
@@ -331,9 +335,11 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     labelsByMonth->setVisible(labelBudgets->isVisible());
     renameLabel->setVisible(tracker.has_value());
     pauseHabit->setVisible(tracker && traitsOf(*tracker).hasCheckedDays);
-    const auto hasPrices = [](const TrackerField &field) { return !field.tariffs.isEmpty(); };
-    prices->setVisible(hasKind(TrackerKind::Meter) ||
-                       (tracker && std::ranges::any_of(tracker->visibleFields(), hasPrices)));
+    const auto isPriced = [&tracker](const TrackerField &field) {
+        return canHavePrices(*tracker, field) || !field.tariffs.isEmpty();
+    };
+    prices->setVisible(tracker && std::ranges::any_of(tracker->visibleFields(), isPriced));
+    advance->setVisible(tracker && canHaveAdvance(*tracker));
 }
 
 void MainWindowActions::updateForSelection(int count, const std::optional<AvailableActions> &available)

@@ -60,6 +60,7 @@ struct MainWindowActions
     QAction *labelBudgets;
     QAction *renameLabel;
     QAction *prices;
+    QAction *advance;
     QAction *pauseHabit;
     QAction *compare;
     QAction *resolveConflict;

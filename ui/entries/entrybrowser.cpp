@@ -254,6 +254,12 @@ EntryFilter EntryBrowser::filter() const
 
 EntryOrder EntryBrowser::order() const { return m_model ? m_model->order() : EntryOrder(); }
 
+void EntryBrowser::setRowFigures(const RowFigures &figures)
+{
+    if (m_model)
+        m_model->setRowFigures(figures);
+}
+
 void EntryBrowser::setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects)
 {
     if (m_model)

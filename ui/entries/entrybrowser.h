@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/query/entryfilter.h"
+#include "models/statistics/statistics.h"
 #include "models/tracker/unusualvalue.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/actions/availableactions.h"
@@ -52,6 +53,8 @@ public:
     EntryOrder order() const;
     /// Clears the search and the selected failure cause. Takes effect with the next setScope().
     void resetSearch();
+    /// See EntryTableModel::setRowFigures().
+    void setRowFigures(const RowFigures &figures);
     /// See EntryTableModel::setSuspectReadings().
     void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
     /// Marks \p entries, and offers Correct and Keep while the selection includes one of them.

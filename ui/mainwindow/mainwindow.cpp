@@ -328,8 +328,8 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addActions(m_trackerActions->currentTrackerActions());
     m_actions.trackerMenu->addSeparator();
     m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.labelBudgets,
-                                       m_actions.renameLabel, m_actions.prices, m_actions.pauseHabit,
-                                       m_actions.compare});
+                                       m_actions.renameLabel, m_actions.prices, m_actions.advance,
+                                       m_actions.pauseHabit, m_actions.compare});
     connect(m_actions.labelBudgets, &QAction::triggered, this,
             [this] { m_trackerActions->editLabelBudgets(m_pages->labels(m_pages->currentTracker().id)); });
     const auto renameLabel = [this](const QString &label) {
@@ -338,6 +338,7 @@ void MainWindow::connectTrackerActions()
     connect(m_actions.renameLabel, &QAction::triggered, this,
             [this, renameLabel] { renameLabel(m_pages->entryPage().labelFilter().value_or(QString())); });
     connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);
+    connect(m_actions.advance, &QAction::triggered, m_trackerActions, &TrackerActions::editAdvance);
     const SetupPanel *setup = &m_pages->entryPage().setupPanel();
     connect(setup, &SetupPanel::editorRequested, m_trackerActions, &TrackerActions::edit);
     connect(setup, &SetupPanel::saveRequested, m_trackerActions, &TrackerActions::saveEdited);

@@ -1,5 +1,6 @@
 #include "ui/pages/entrypage.h"
 
+#include "models/subjects/meter/advancetext.h"
 #include "models/subjects/money/labelbudget.h"
 #include "models/tracker/labelrename.h"
 #include "models/tracker/trackerview.h"
@@ -107,6 +108,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_form(new EntryForm(clock)),
       m_setup(new SetupPanel(clock, state)),
       m_tiles(new FigureTiles),
+      m_advanceLabel(createWrappingLabel({})),
       m_splitter(new QSplitter(Qt::Vertical)),
       m_chart(new TrackerChart),
       m_browser(new EntryBrowser(clock, state)),
@@ -140,7 +142,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->addActions({m_actions.enterDays, m_actions.recurringEntries, m_actions.labelBudgets,
-                          m_actions.renameLabel, m_actions.prices, m_actions.pauseHabit, m_actions.compare});
+                          m_actions.renameLabel, m_actions.prices, m_actions.advance, m_actions.pauseHabit,
+                          m_actions.compare});
         menu->popup(m_moreButton->mapToGlobal(m_moreButton->rect().bottomLeft()));
     });
     connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);
@@ -179,6 +182,7 @@ void EntryPage::setupUi()
     m_fieldBox->setToolTip(m_fieldBox->accessibleName());
     m_fieldBox->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_notice->setObjectName(u"trackerNotice"_s);
+    m_advanceLabel->setObjectName(u"advanceLabel"_s);
     m_chartButton->setIcon(m_actions.chart->icon());
     m_chartButton->setAccessibleName(tr("Chart"));
     m_chartButton->setCheckable(true);
@@ -227,6 +231,7 @@ void EntryPage::setupUi()
     column->addWidget(m_notice);
     column->addWidget(m_omissionNotice);
     column->addWidget(m_tiles);
+    column->addWidget(m_advanceLabel);
     column->addWidget(m_splitter, 1);
     column->addWidget(m_months, 1);
     m_months->hide();
@@ -267,6 +272,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, m_state.trackers());
     m_omissionNotice->clear();
+    m_advanceLabel->hide();
     m_dueItems->setDestination(m_tracker ? destination : Destination{Destination::Page::AllEntries});
     m_fieldBox->clear();
     updateFieldBox();
@@ -357,6 +363,8 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
     if (!m_tracker || statistics.tracker.id != m_tracker->id || statistics.period != period())
         return;
     m_tiles->setFigures(summaryFigures(statistics).mid(0, maxShownFigures));
+    m_advanceLabel->setText(advanceText(statistics, locale()));
+    m_advanceLabel->setHidden(m_advanceLabel->text().isEmpty());
     m_chart->setStatistics(statistics);
     m_months->setStatistics(statistics);
     m_notice->setStatistics(statistics);
@@ -374,6 +382,7 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
             suspects.insert({reading.id, statistics.tracker.visibleFields().at(field).key});
     }
     m_browser->setSuspectReadings(suspects);
+    m_browser->setRowFigures(statistics.rowFigures);
     m_browser->setUnlikelyEntries(statistics.unlikelyEntries);
     updateSections(); // The figures determine the height of the tiles.
 }
@@ -598,7 +607,8 @@ void EntryPage::updateSections()
     const bool hasFilterRow = !m_filters->isHidden() && m_header->indexOf(m_filters) < 0;
     if (hasFilterRow)
         spareHeight -= m_filters->sizeHint().height() + spacing;
-    for (const QWidget *section : QWidgetList{m_setup, m_dueItems, m_notice, m_omissionNotice}) {
+    for (const QWidget *section :
+         QWidgetList{m_setup, m_dueItems, m_notice, m_omissionNotice, m_advanceLabel}) {
         if (!section->isHidden())
             spareHeight -= preferredHeight(*section, area.width()) + spacing;
     }

@@ -125,6 +125,7 @@ private:
     EntryForm *m_form;
     SetupPanel *m_setup;
     FigureTiles *m_tiles;
+    QLabel *m_advanceLabel;
     QSplitter *m_splitter;
     TrackerChart *m_chart;
     EntryBrowser *m_browser;

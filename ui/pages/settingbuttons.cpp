@@ -23,6 +23,7 @@ SettingButtons::SettingButtons(const MainWindowActions &actions, QWidget *parent
     m_monthsButton->setCheckable(true);
     connect(actions.labelsByMonth, &QAction::toggled, m_monthsButton, &QPushButton::setChecked);
     m_pricesButton = addButton("pricesButton", tr("Prices…"), actions.prices);
+    m_advanceButton = addButton("advanceButton", tr("Advance…"), actions.advance);
     connect(m_scheduleButton, &QPushButton::clicked, this, &SettingButtons::scheduleRequested);
     hide();
 }
@@ -45,9 +46,14 @@ void SettingButtons::setTracker(const std::optional<Tracker> &tracker)
     m_recurringButton->setVisible(m_actions.recurringEntries->isVisible());
     m_budgetsButton->setVisible(m_actions.labelBudgets->isVisible());
     m_monthsButton->setVisible(m_actions.labelsByMonth->isVisible());
-    // A car has a meter too, but its cost is in its entries.
-    m_pricesButton->setVisible(tracker && m_actions.prices->isVisible() &&
-                               !traitsOf(*tracker).leadsWithRatio);
+    // A car has a meter too, but its cost is in its entries. Most volumes, such as a drink, have no price.
+    const bool isMeterOrPriced =
+        tracker && std::ranges::any_of(tracker->visibleFields(), [&](const TrackerField &field) {
+            return tracker->aggregationOf(field) == TrackerKind::Meter || isConsumption(*tracker, field) ||
+                   !field.tariffs.isEmpty();
+        });
+    m_pricesButton->setVisible(isMeterOrPriced && !traitsOf(*tracker).leadsWithRatio);
+    m_advanceButton->setVisible(m_actions.advance->isVisible());
     setHidden(std::ranges::all_of(findChildren<QPushButton *>(), &QWidget::isHidden));
 }
 

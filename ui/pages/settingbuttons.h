@@ -10,8 +10,8 @@ namespace daybook {
 
 struct MainWindowActions;
 
-/// Offers the schedule, the recurring entries, the budgets, the labels by month and the prices of a tracker
-/// on its page. It is hidden if the tracker can have none of them.
+/// Offers the schedule, the recurring entries, the budgets, the labels by month, the prices and the advance
+/// of a tracker on its page. It is hidden if the tracker can have none of them.
 class SettingButtons final : public QWidget
 {
     Q_OBJECT
@@ -35,6 +35,7 @@ private:
     QPushButton *m_budgetsButton = nullptr;
     QPushButton *m_monthsButton = nullptr;
     QPushButton *m_pricesButton = nullptr;
+    QPushButton *m_advanceButton = nullptr;
 };
 
 } // namespace daybook

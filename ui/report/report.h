@@ -44,7 +44,8 @@ struct ReportRequest
 struct ReportSection
 {
     TrackerStatistics statistics;
-    QList<EntryFields> entries; ///< oldest first
+    QList<EntryFields> entries;    ///< oldest first
+    QList<RecordId> entryIds = {}; ///< of `entries`, for TrackerStatistics::rowFigures
 };
 
 } // namespace daybook

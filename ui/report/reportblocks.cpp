@@ -1,6 +1,7 @@
 #include "ui/report/reportblocks.h"
 
 #include "models/figures/omissiontext.h"
+#include "models/subjects/meter/advancetext.h"
 #include "models/subjects/money/cumulativespending.h"
 #include "models/subjects/subject.h"
 #include "sync/internal/widgets/themedicon.h"
@@ -169,6 +170,10 @@ void addReportChart(PageLayout &layout, const ChartData &chart, qreal height, co
 void addFiguresAndCharts(PageLayout &layout, const TrackerStatistics &statistics, const QLocale &locale)
 {
     addFigureTiles(layout, reportFigures(statistics, locale));
+    if (const QString advance = advanceText(statistics, locale); !advance.isEmpty()) {
+        layout.addParagraph(advance, PageTextStyle{11});
+        layout.addSpacing(12);
+    }
     addOmissionTexts(layout, statistics, locale);
     for (const ChartData &chart : reportCharts(statistics))
         addReportChart(layout, chart, reportChartHeight(chart), locale);

@@ -6,6 +6,7 @@
 #include "models/figures/numbertext.h"
 #include "models/figures/targettext.h"
 #include "models/statistics/readings/fieldscale.h"
+#include "models/subjects/meter/rowfigures.h"
 #include "models/subjects/money/splitpayment.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
@@ -268,13 +269,19 @@ static PageTable entryListTable(const ReportSection &section, bool includesNotes
     const auto calculatedFields = hasRoom ? tracker.shownCalculatedFields() : QList<CalculatedField>();
     for (const CalculatedField &calculated : calculatedFields) {
         const Calculator calculator(tracker, calculated.key);
-        if (calculator.usesOdometer())
+        if (calculator.usesOdometer() || section.statistics.rowFigures.contains(calculated.key))
             continue;
         table.columns.append({calculated.toField().title(), Qt::AlignRight});
         for (qsizetype row = 0; row < table.rows.size(); ++row) {
             const auto value = calculator.valueOf(section.entries[row]);
             table.rows[row].append({value ? formatGrouped(calculated.toField(), *value, locale) : QString()});
         }
+    }
+    for (const TrackerField &field : hasRoom ? rowFigureFields(tracker) : QList<TrackerField>()) {
+        table.columns.append({field.title(), Qt::AlignRight});
+        for (qsizetype row = 0; row < table.rows.size(); ++row)
+            table.rows[row].append(
+                {rowFigureText(section.statistics.rowFigures, field, section.entryIds.value(row), locale)});
     }
     static const QRegularExpression spaces(uR"([^\S\n]+)"_s);
     const auto addTextColumn = [&](const QString &title, const auto &text) {

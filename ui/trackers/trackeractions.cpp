@@ -4,6 +4,7 @@
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
+#include "ui/subjects/meter/advancedialog.h"
 #include "ui/subjects/meter/tariffdialog.h"
 #include "ui/subjects/money/labelbudgetdialog.h"
 #include "ui/trackers/currencydialog.h"
@@ -230,6 +231,13 @@ void TrackerActions::editPrices()
 {
     auto *dialog = new TariffDialog(currentTracker(), today(), m_window);
     connect(dialog, &TariffDialog::saveRequested, this, &TrackerActions::saveAnswer);
+    openDialog(dialog);
+}
+
+void TrackerActions::editAdvance()
+{
+    auto *dialog = new AdvanceDialog(currentTracker(), today(), m_window);
+    connect(dialog, &AdvanceDialog::saveRequested, this, &TrackerActions::saveAnswer);
     openDialog(dialog);
 }
 

@@ -35,8 +35,9 @@ public:
     /// Requests to create a tracker from the template \p templateId. The custom template opens the editor
     /// first.
     void createFromTemplate(const QString &templateId);
-    void edit();       ///< opens the editor for the current tracker
-    void editPrices(); ///< opens the dialog for the tariffs of the current tracker
+    void edit();        ///< opens the editor for the current tracker
+    void editPrices();  ///< opens the dialog for the tariffs of the current tracker
+    void editAdvance(); ///< opens the dialog for the Billing of the current tracker
     /// Opens the dialog for the budgets by label of the current tracker. It suggests \p labels.
     void editLabelBudgets(const QStringList &labels);
     /// Opens the dialog that renames a label of the current tracker, initially \p label. It suggests \p

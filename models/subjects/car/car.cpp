@@ -1,4 +1,5 @@
 #include "models/subjects/car/fillupreadings.h"
+#include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/meter/meter.h"
 #include "models/subjects/money/payment.h"
 
@@ -85,6 +86,12 @@ public:
         return {.cardCheckKey = partial && !partial->isHidden ? partial->key : QString(),
                 .qualifiers = {{carfield::partial, partialHint}, {carfield::missed, missedHint}},
                 .offersMeterReplacement = false}; // An odometer is rarely replaced.
+    }
+
+    std::optional<UnusualValue> findQuestion(const Tracker &tracker, const EntryFields &draft,
+                                             const AdjacentEntries &adjacent, bool isNew) const override
+    {
+        return isNew ? findSameFillUp(tracker, draft, adjacent) : std::nullopt;
     }
 
 private:

@@ -5,6 +5,18 @@
 
 namespace daybook {
 
+namespace {
+
+void addSums(Reading::Values &sums, const Reading::Values &added)
+{
+    for (qsizetype i = 0; i < sums.size(); ++i) {
+        const qint64 sum = sums[i].value_or(0) + added[i].value_or(0);
+        sums[i] = sums[i] && added[i] && FieldScale::fits(sum) ? std::optional(sum) : std::nullopt;
+    }
+}
+
+} // namespace
+
 FillUpReadings::FillUpReadings(ReadingSource &source, const TrackerView &view) : m_source(source)
 {
     for (const TrackerField &field : view.inputView().visibleFields())
@@ -75,7 +87,9 @@ Result<void> FillUpReadings::load()
     QHash<qint64, Reading::Values> intervals;
     const Reading::Values zeros(m_inputKeys.size(), qint64(0));
     Reading::Values sums = zeros;
-    std::optional<qint64> start; // The odometer at the last full tank, if all fuel since then is known.
+    std::optional<qint64> start;   // The odometer at the last full tank, if all fuel since then is known.
+    std::optional<qint64> lastKey; // Of the reading that has the interval up to `start`, if that is known.
+    const qsizetype distance = m_inputKeys.indexOf(carfield::odometer);
     for (const Reading &reading : all) {
         const auto isChecked = [&](QLatin1StringView key) { return valueOf(reading, key).value_or(0) > 0; };
         const bool hasFuel = valueOf(reading, carfield::fuel).value_or(0) > 0;
@@ -89,11 +103,17 @@ Result<void> FillUpReadings::load()
         }
 
         const std::optional<qint64> odometer = valueOf(reading, carfield::odometer);
-        if (!hasFuel || !odometer || isChecked(carfield::partial) || odometer == start)
+        if (!hasFuel || !odometer || (isChecked(carfield::partial) && odometer != start))
             continue;
+        if (odometer != start)
+            lastKey.reset();
         if (start && *odometer > *start) {
-            sums[m_inputKeys.indexOf(carfield::odometer)] = *odometer - *start;
+            sums[distance] = *odometer - *start;
             intervals.insert(reading.key, sums);
+            lastKey = reading.key;
+        } else if (lastKey) { // A further purchase at the same odometer belongs to the same fill-up.
+            sums[distance] = 0;
+            addSums(intervals[*lastKey], sums);
         }
         start = odometer;
         sums = zeros;

@@ -12,7 +12,12 @@ class MeterSubject : public Subject
 public:
     using Subject::Subject;
 
+    SettingText settingText(const SubjectSetting &setting, const Tracker &tracker,
+                            const QLocale &locale) const override;
+    Result<void> addStatistics(TrackerStatistics &statistics, ReadingSource &source) const override;
     QList<Figure> figures(const FigureBuilder &builder) const override;
+    Result<void> addSummary(TrackerSummary &summary, ReadingSource &source, const TrackerView &view,
+                            const Calendar &calendar) const override;
     SummaryText describe(const Tracker &tracker, const TrackerSummary &summary,
                          const QLocale &locale) const override;
 };

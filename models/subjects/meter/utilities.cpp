@@ -1,4 +1,6 @@
 #include "models/subjects/meter/meter.h"
+#include "models/subjects/meter/registers.h"
+#include "models/subjects/meter/registersetup.h"
 #include "models/tracker/valuetext.h"
 
 using namespace Qt::StringLiterals;
@@ -20,6 +22,7 @@ public:
         int color = 0;
         QStringList units = {u"m³"_s, u"L"_s, u"ft³"_s, u"US gal"_s}; ///< the template has the first
         bool asksForEnergyContent = false;
+        bool asksForRegisters = false;
     };
 
     explicit UtilitySubject(const Utility &utility)
@@ -42,6 +45,9 @@ public:
     QList<SetupQuestion> questions(const SetupEditor &setup) const override
     {
         QList questions{setup.unitQuestion(m_utility.units), priceQuestion(setup)};
+        questions.first().apply = setRegisterUnit;
+        if (m_utility.asksForRegisters)
+            questions << registerQuestion(setup) << nightPriceQuestion(setup) << feedInPriceQuestion(setup);
         if (m_utility.asksForEnergyContent)
             questions.insert(1, energyContentQuestion(setup));
         return questions;
@@ -89,6 +95,48 @@ private:
                 setup.first.tariffs.isEmpty() ? QString() : numberText(tariff.price, 2, setup.locale)};
     }
 
+    static SetupQuestion furtherPriceQuestion(const SetupEditor &setup, SetupQuestion question,
+                                              const std::optional<TrackerField> &field)
+    {
+        const bool hasPrice = field && !field->tariffs.isEmpty();
+        const Tariff tariff = hasPrice ? field->tariffs.last() : lastTariff(setup);
+        question.title =
+            TrackerField{{}, question.title.arg(hasPrice ? tariff.unit : u"kWh"_s), tariff.currency}.title();
+        if (hasPrice)
+            question.answer = numberText(tariff.price.abs(), 2, setup.locale);
+        return question;
+    }
+
+    static SetupQuestion nightPriceQuestion(const SetupEditor &setup)
+    {
+        const auto apply = [](SetupEditor &editor) { return setFurtherPrice(editor, Register::Night); };
+        return furtherPriceQuestion(setup, {u"night-price"_s, apply, tr("Night price per %1")},
+                                    findRegister(setup.original, Register::Night));
+    }
+
+    static SetupQuestion feedInPriceQuestion(const SetupEditor &setup)
+    {
+        const auto apply = [](SetupEditor &editor) { return setFurtherPrice(editor, Register::FeedIn); };
+        return furtherPriceQuestion(setup, {u"feed-in-price"_s, apply, tr("Credit per %1 fed in")},
+                                    findRegister(setup.original, Register::FeedIn));
+    }
+
+    /// A price also adds its field.
+    static Problem setFurtherPrice(SetupEditor &setup, Register which)
+    {
+        if (!setup.text.isEmpty())
+            addRegister(setup.edited, which);
+        const auto found = findRegister(setup.edited, which);
+        if (!found)
+            return {};
+        const Tariff tariff = found->tariffs.isEmpty()
+                                  ? Tariff{.unit = u"kWh"_s, .currency = lastTariff(setup).currency}
+                                  : found->tariffs.last();
+        const Problem problem = setPrice(setup, *found, tariff);
+        creditFeedIn(setup.edited);
+        return problem;
+    }
+
     static Problem readEnergyContent(SetupEditor &setup, Tariff &tariff)
     {
         setup.select(energyContentQuestion(setup));
@@ -107,15 +155,22 @@ private:
 
     static Problem setTariff(SetupEditor &setup)
     {
-        const QList<Tariff> &earlier = setup.first.tariffs;
         Tariff tariff = lastTariff(setup);
         tariff.unit = tariffUnit(setup);
         if (const Problem problem = readEnergyContent(setup, tariff))
             return problem;
 
         setup.select(priceQuestion(setup));
+        return setPrice(setup, setup.first, tariff);
+    }
+
+    /// Gives the field \p unedited the \p tariff with the typed price.
+    static Problem setPrice(SetupEditor &setup, const TrackerField &unedited, Tariff tariff)
+    {
+        const QList<Tariff> &earlier = unedited.tariffs;
+        QList<Tariff> &tariffs = setup.edited.field(unedited.key)->tariffs;
         if (setup.text.isEmpty() && earlier.size() <= 1 && !tariff.kilowattHours) {
-            setup.field().tariffs.clear();
+            tariffs.clear();
             return {};
         }
         const auto price = Rational::fromUserText(setup.text, setup.locale);
@@ -134,8 +189,8 @@ private:
         if (const Problem problem = earlier.isEmpty() ? Problem() : setup.askAboutPast(tariff.from))
             return problem;
         tariff.from = setup.startAfter(tariff.from);
-        setup.field().tariffs = earlier;
-        insertSetting(setup.field().tariffs, tariff);
+        tariffs = earlier;
+        insertSetting(tariffs, tariff);
         return {};
     }
 
@@ -154,7 +209,9 @@ std::unique_ptr<Subject> createElectricity()
     return createUtility({u"electricity"_s,
                           QT_TRANSLATE_NOOP("UtilitySubject", "Electricity"),
                           3,
-                          {u"kWh"_s, u"Wh"_s, u"MWh"_s}});
+                          {u"kWh"_s, u"Wh"_s, u"MWh"_s},
+                          false,
+                          true});
 }
 
 std::unique_ptr<Subject> createGas()

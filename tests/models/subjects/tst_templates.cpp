@@ -220,7 +220,8 @@ private Q_SLOTS:
     {
         for (const TrackerTemplate &item : trackerTemplates(irish)) {
             const QList<SetupQuestion> questions = setupQuestions(item.tracker, irish, QDate(2026, 3, 1));
-            QVERIFY(questions.size() <= (item.id == u"medication" ? 6 : 3));
+            QVERIFY(questions.size() <=
+                    (QMap<QString, int>{{u"medication"_s, 6}, {u"electricity"_s, 5}}.value(item.id, 3)));
             QCOMPARE(questions.isEmpty(), item.id == u"custom");
             QCOMPARE(traitsOf(item.tracker).name, declaredTraitsOf(item.tracker).name);
             SetupAnswers answers;

@@ -1,5 +1,6 @@
 #include "ui/subjects/meter/tariffdialog.h"
 
+#include "models/subjects/meter/registers.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
@@ -30,10 +31,13 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
       m_grid(new QGridLayout)
 {
     m_meters.removeIf([&tracker](const TrackerField &field) {
-        return tracker.aggregationOf(field) != TrackerKind::Meter && field.tariffs.isEmpty();
+        return !canHavePrices(tracker, field) && field.tariffs.isEmpty();
     });
     addWidget(createWrappingLabel(
         tr("Each price applies from its date until the next one. To remove a price, clear it.")));
+    if (!registersOf(tracker, RegisterRole::FedIn).isEmpty())
+        addWidget(
+            createWrappingLabel(tr("The price of feed-in is a credit, and is saved as a negative number.")));
     const bool hasMeterColumn = m_meters.size() > 1;
     const QStringList headings{tr("Meter"), tr("From"), tr("Energy content"), tr("Price"),
                                tr("Standing charge")};
@@ -250,6 +254,7 @@ void TariffDialog::save()
             insertSetting(tariffs, tariff);
         }
     }
+    creditFeedIn(edited);
     Q_EMIT saveRequested(edited);
 }
 

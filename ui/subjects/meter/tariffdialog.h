@@ -18,7 +18,7 @@ class TariffDialog final : public TrackerDialog
     Q_OBJECT
 
 public:
-    /// \p tracker must have a visible meter.
+    /// \p tracker must have a visible field that canHavePrices().
     TariffDialog(const Tracker &tracker, QDate today, QWidget *parent = nullptr);
 
 Q_SIGNALS:
