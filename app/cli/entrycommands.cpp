@@ -7,6 +7,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/trackerformat.h"
 #include "models/entry/fieldtext.h"
+#include "models/subjects/sleep/clockchange.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
@@ -148,6 +149,7 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
     if (arguments.recordedAt) {
         TRY_ASSIGN(entry.recordedAt, arguments.recordedAt->resolve(present, previousTime));
     }
+    applyClockChange(tracker, tracker.visibleFields(), arguments.valueWords.join(u' '), QLocale::c(), entry);
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())

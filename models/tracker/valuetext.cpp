@@ -111,33 +111,6 @@ std::optional<qint64> parseTimeUnits(const QString &text)
     return (part(1) + part(3)) * 3600 + (part(2) + part(4)) * 60 + part(5);
 }
 
-/// Returns the seconds from one time of day to the next occurrence of another, as in `23:15-6:45`.
-std::optional<qint64> parseTimeSpan(const QString &text, const QLocale &locale)
-{
-    static const QString time = uR"(([01]?\d|2[0-4])(?::([0-5]\d)|(?= ?[ap]m))(?: ?([ap])m)?)"_s;
-    static const QRegularExpression pattern(uR"(\A%1 ?[-–] ?%1\z)"_s.arg(time),
-                                            QRegularExpression::CaseInsensitiveOption);
-    const QRegularExpressionMatch match = pattern.match(text);
-    if (!match.hasMatch() || match.hasCaptured(3) != match.hasCaptured(6))
-        return {};
-    // On a 12-hour clock, 9:00-5:00 lasts eight hours.
-    bool isHalfDay =
-        !match.hasCaptured(3) && locale.timeFormat(QLocale::ShortFormat).contains(u'a', Qt::CaseInsensitive);
-    const auto minutesAt = [&](int index) {
-        int hour = match.captured(index).toInt();
-        isHalfDay = isHalfDay && hour <= 12 && !match.captured(index).startsWith(u'0');
-        if (match.hasCaptured(index + 2))
-            hour %= 12;
-        if (match.captured(index + 2).toLower() == u"p")
-            hour += 12;
-        return hour * 60 + match.captured(index + 1).toInt();
-    };
-    const int start = minutesAt(1);
-    const int minutes = minutesAt(4) - start + 2 * 24 * 60;
-    const int clockHours = isHalfDay ? 12 : 24;
-    return minutes % (clockHours * 60) * 60;
-}
-
 const QRegularExpression &arithmeticOperators()
 {
     static const QRegularExpression operators(u"[+*×/]"_s);
@@ -271,10 +244,9 @@ Result<Quantity> parseNumberOrDuration(const TrackerField &field, const QString 
             return *withOwnUnit;
     }
     if (field.isDuration()) {
-        auto seconds = parseTimeSpan(trimmed, locale);
-        if (!seconds)
-            seconds = parseTimeUnits(trimmed);
-        if (seconds)
+        if (const auto span = parseTimeSpan(trimmed, locale))
+            return durationQuantity(Rational(std::chrono::seconds(span->length).count()));
+        if (const auto seconds = parseTimeUnits(trimmed))
             return durationQuantity(Rational(*seconds));
         if (text.contains(u':'))
             return parseDuration(field, trimmed, locale);
@@ -431,6 +403,33 @@ QStringList durationMeanings(const TrackerField &field, const QString &text, con
         return {};
     const Rational decimal(whole.toLongLong() * 100 + fraction.toLongLong(), 100);
     return {whole + u':' + fraction, formatValue(field, decimal, locale)};
+}
+
+std::optional<TimeSpan> parseTimeSpan(const QString &text, const QLocale &locale)
+{
+    static const QString time = uR"(([01]?\d|2[0-4])(?::([0-5]\d)|(?= ?[ap]m))(?: ?([ap])m)?)"_s;
+    static const QRegularExpression pattern(uR"(\A%1 ?[-–] ?%1\z)"_s.arg(time),
+                                            QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch() || match.hasCaptured(3) != match.hasCaptured(6))
+        return {};
+    // On a 12-hour clock, 9:00-5:00 lasts eight hours.
+    bool isHalfDay =
+        !match.hasCaptured(3) && locale.timeFormat(QLocale::ShortFormat).contains(u'a', Qt::CaseInsensitive);
+    const auto minutesAt = [&](int index) {
+        int hour = match.captured(index).toInt();
+        isHalfDay = isHalfDay && hour <= 12 && !match.captured(index).startsWith(u'0');
+        if (match.hasCaptured(index + 2))
+            hour %= 12;
+        if (match.captured(index + 2).toLower() == u"p")
+            hour += 12;
+        return hour * 60 + match.captured(index + 1).toInt();
+    };
+    const int start = minutesAt(1);
+    const int minutes = minutesAt(4) - start + 2 * 24 * 60;
+    const int clockHours = isHalfDay ? 12 : 24;
+    return TimeSpan{std::chrono::minutes(start), std::chrono::minutes(minutes % (clockHours * 60)),
+                    isHalfDay};
 }
 
 bool holdsMoney(const TrackerField &field)

@@ -39,6 +39,17 @@ QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLo
 /// empty list if \p text cannot be mistaken for hours and minutes, such as `7.5`, `7.75` or `7.25 h`.
 QStringList durationMeanings(const TrackerField &field, const QString &text, const QLocale &locale);
 
+/// The way of a clock from one time of day to the next occurrence of another.
+struct TimeSpan
+{
+    std::chrono::minutes start; ///< since midnight
+    std::chrono::minutes length;
+    bool isHalfDay = false; ///< `start` is on a 12-hour clock, and can be before or after noon
+};
+
+/// Parses a text such as `23:15-6:45`.
+std::optional<TimeSpan> parseTimeSpan(const QString &text, const QLocale &locale);
+
 /// Returns true if the values of \p field are amounts of money.
 bool holdsMoney(const TrackerField &field);
 

@@ -2,6 +2,7 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/subjects/money/payment.h"
+#include "models/subjects/sleep/clockchange.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
@@ -694,6 +695,8 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     if (!recordedAt)
         return showError(u"time"_s, recordedAt.error().detail);
     entry.recordedAt = *recordedAt;
+    for (const BoundInput &bound : boundInputs())
+        applyClockChange(shownTracker(), {bound.field}, bound.input->text(), locale(), entry);
     if (!applyDefaultValue(entry, otherTexts.value(u"note"_s)))
         return {};
     const auto result = validateTexts(entry, otherTexts, locale(), shownTracker());

@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/items/entrycolumns.h"
 #include "models/subjects/money/payment.h"
+#include "models/subjects/sleep/clockchange.h"
 #include "models/tracker/valuetext.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryvalidation.h"
@@ -281,6 +282,7 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
             return showCellError(day, column, value.error().text);
         const QString key = m_fields.at(column).key;
         entry.setValue(key, withTypedSign(m_tracker, key, *value));
+        applyClockChange(m_tracker, {m_fields.at(column)}, texts[column], locale(), entry);
     }
     const auto result = validateTexts(
         entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale(), m_tracker);

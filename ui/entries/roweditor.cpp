@@ -1,5 +1,6 @@
 #include "ui/entries/roweditor.h"
 
+#include "models/subjects/sleep/clockchange.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryvalidation.h"
@@ -184,6 +185,7 @@ void RowEditor::save()
         if (!value)
             return m_message->showSuggestions(value.error().text, value.error().suggestions, m_edit);
         draft.setValue(m_field.key, *value);
+        applyClockChange(m_trackers.forId(draft.trackerId), {m_field}, text(), m_table->locale(), draft);
     }
     if (draft == m_entry.fields)
         close();

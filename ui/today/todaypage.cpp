@@ -1,5 +1,6 @@
 #include "ui/today/todaypage.h"
 
+#include "models/subjects/sleep/clockchange.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/presentation/errortext.h"
 #include "ui/today/tilelayout.h"
@@ -284,6 +285,8 @@ void TodayPage::addEntry(TrackerCard *card, EntryFields fields)
     fields.recordedAt = withLocalOffset(m_clock.now());
     const QString values = card->valuesText();
     const Tracker &tracker = card->tracker();
+    if (!traitsOf(tracker).isMainlyNote)
+        applyClockChange(tracker, tracker.visibleFields(), values, locale(), fields);
     const bool isTyped = !values.isEmpty();
     AdjacentEntries adjacent;
     if (m_lookup && isTyped)
