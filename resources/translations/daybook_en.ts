@@ -12,6 +12,16 @@
     </message>
 </context>
 <context>
+    <name>BillingText</name>
+    <message numerus="yes">
+        <source>starts on %1, with %Ln payment(s)</source>
+        <translation>
+            <numerusform>starts on %1, with %Ln payment</numerusform>
+            <numerusform>starts on %1, with %Ln payments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ChartData</name>
     <message numerus="yes">
         <source>%1: %Ln value(s) from %2 to %3.</source>
@@ -241,6 +251,13 @@
         <translation>
             <numerusform>%Ln entry found</numerusform>
             <numerusform>%Ln entries found</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln repeated entry(s).</source>
+        <translation>
+            <numerusform>The figures leave out %Ln repeated entry.</numerusform>
+            <numerusform>The figures leave out %Ln repeated entries.</numerusform>
         </translation>
     </message>
 </context>
