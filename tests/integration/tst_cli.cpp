@@ -49,7 +49,7 @@ void TestCli::rejectsInvalidInput_data()
         QTest::newRow(label) << arguments << exitCode << QByteArray(expectedText);
     };
     const auto words = [](const char *text) { return QString::fromUtf8(text).split(QLatin1Char(' ')); };
-    row("noun without a command", words("tracker"), 2, "add, archive");
+    row("noun without a command", words("tracker"), 2, "add, advance, archive");
     row("mistyped command", words("lsit"), 2, "Did you mean 'list'?");
     row("mistyped subcommand", words("tracker edti"), 2, "Did you mean 'edit'?");
     row("command without its noun", words("merge A B"), 2, "Did you mean 'tracker merge'?");
