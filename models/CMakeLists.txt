@@ -31,6 +31,7 @@ add_library(daybook_tracker STATIC ${subject_sources}
   calendar/typeddatetime.cpp calendar/typeddatetime.h
   checks/checkedentry.cpp checks/checkedentry.h
   checks/plausibility.cpp checks/plausibility.h
+  checks/repeatedoccurrences.cpp checks/repeatedoccurrences.h
   figures/figurebuilder.cpp figures/figurebuilder.h
   figures/figuretext.h
   figures/numbertext.cpp figures/numbertext.h

@@ -169,7 +169,11 @@ QString dueItemTable(const QList<DueItem> &items, const TrackerList &trackers)
     for (const DueItem &item : items) {
         const Occurrence occurrence = item.occurrence();
         rows.append({shortId(occurrence.ruleId), item.entry, occurrence.period});
-        if (item.similar)
+        if (item.similar && item.similar->id.isNull())
+            similar += u"The item of %1 of the rule %2 resembles that of the rule %3.\n"_s.arg(
+                item.day().toString(Qt::ISODate), shortId(occurrence.ruleId),
+                shortId(item.similar->fields.occurrence->ruleId));
+        else if (item.similar)
             similar += u"The item of %1 has a similar entry: %2 (id %3).\n"_s.arg(
                 item.day().toString(Qt::ISODate), describeEntry(item.similar->fields, trackers),
                 shortId(item.similar->id));

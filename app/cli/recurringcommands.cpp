@@ -270,7 +270,7 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
             continue;
         }
         const Tracker tracker = trackers.forId(item.entry.trackerId);
-        EntryFields draft = item.entry;
+        EntryFields draft = item.added(item.entry);
         TRY(assignValueWords(tracker, arguments.valueWords, draft.values));
         const auto entry = checkEntry(draft, tracker);
         if (!entry)
@@ -320,8 +320,17 @@ Result<ExitCode> runDueUse(const CommandContext &context, const DueArguments &ar
         return Error{ErrorKind::NotFound, u"The item has no similar entry. Add it or skip it."_s};
     TRY(RecurrenceEditor(*store).useSimilarEntries(items));
     context.notifyDataChanged();
-    return context.console.printResult({{u"used"_s, items.size()}},
-                                       u"Used %1.\n"_s.arg(formatEntryCount(items.size())));
+    QStringList stopped;
+    QString text = u"Used %1.\n"_s.arg(formatEntryCount(items.size()));
+    for (const DueItem &item : std::as_const(items)) {
+        if (item.redundantRuleId.isNull() || stopped.contains(item.redundantRuleId.toString()))
+            continue;
+        stopped += item.redundantRuleId.toString();
+        text +=
+            u"Stopped the rule %1, because it repeats another one.\n"_s.arg(shortId(item.redundantRuleId));
+    }
+    return context.console.printResult(
+        {{u"used"_s, items.size()}, {u"stoppedRules"_s, QJsonArray::fromStringList(stopped)}}, text);
 }
 
 /// Adds the options that select due items, and returns `--all`.

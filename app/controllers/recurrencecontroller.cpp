@@ -31,7 +31,9 @@ void RecurrenceController::run(DueItemList::Command command, const QList<DueItem
     case DueItemList::Command::UseSimilar:
         return m_context.edits.applyUndoable(
             count, [items](EntryStore &store) { return RecurrenceEditor(store).useSimilarEntries(items); },
-            tr("The existing entry now counts as the recurring entry."));
+            items.first().redundantRuleId.isNull()
+                ? tr("The existing entry now counts as the recurring entry.")
+                : tr("The duplicate was stopped. The other recurring entry continues."));
     case DueItemList::Command::SkipEntries:
         return m_context.edits.applyUndoable(
             count, [items](EntryStore &store) { return RecurrenceEditor(store).skipDueItems(items); },
@@ -45,7 +47,7 @@ void RecurrenceController::add(const QList<DueItem> &items)
     QList<EntryFields> fields;
     for (const DueItem &item : items) {
         const Tracker tracker = m_context.state.trackers().forId(item.entry.trackerId);
-        const auto entry = checkEntry(item.entry, tracker);
+        const auto entry = checkEntry(item.added(item.entry), tracker);
         if (!entry)
             return m_context.message.showWarning(
                 tr("A due entry no longer fits “%1” (%2). Choose Edit, or skip it.")
@@ -61,7 +63,8 @@ void RecurrenceController::add(const QList<DueItem> &items)
 
 void RecurrenceController::editAndAdd(const DueItem &item)
 {
-    m_itemDialog.reset(new DueItemDialog(item, m_context.state.trackers(), today(), &m_context.window));
+    m_itemDialog.reset(
+        new DueItemDialog({item.added(item.entry)}, m_context.state.trackers(), today(), &m_context.window));
     m_itemDialog->setLabelSuggestions(m_context.pages.labels(item.entry.trackerId));
     connect(m_itemDialog.get(), &DueItemDialog::addRequested, this, [this](const CheckedEntry &entry) {
         const auto added = m_context.store.addEntry(entry);

@@ -1,5 +1,6 @@
 #include "models/checks/plausibility.h"
 
+#include "models/checks/repeatedoccurrences.h"
 #include "models/statistics/readings/fieldscale.h"
 #include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/money/payment.h"
@@ -375,6 +376,7 @@ QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Ent
     AdjacentEntries adjacent;
     QHash<RecordId, UnusualValue> repeated = findRepeatedPayments(tracker, entries);
     repeated.insert(findRepeatedFillUps(tracker, entries));
+    repeated.insert(findRepeatedOccurrences(tracker, entries));
     QList<Entry> others = entries;
     others.removeIf([&tracker](const Entry &entry) { return paymentOf(tracker, entry.fields).has_value(); });
     for (const QList<RecordId> copies = findCopiesWithin(tracker, others); const RecordId &id : copies)

@@ -39,6 +39,24 @@ QStringList textsOf(const FieldValue &set) { return Field{{}, Field::TextSet}.to
 
 FieldValue textSet(const QStringList &texts) { return *Field{{}, Field::TextSet}.fromVariant(texts); }
 
+QList<RecordId> idsIn(const FieldValue &set)
+{
+    QList<RecordId> ids;
+    for (const QStringList texts = textsOf(set); const QString &text : texts) {
+        if (const auto id = RecordId::fromString(text))
+            ids += *id;
+    }
+    return ids;
+}
+
+FieldValue idSet(const QList<RecordId> &ids)
+{
+    QStringList texts;
+    for (const RecordId &id : ids)
+        texts += id.toString();
+    return textSet(texts);
+}
+
 FieldValue encodeQuantity(const std::optional<Quantity> &quantity)
 {
     if (!quantity)

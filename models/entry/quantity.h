@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Fields>
+#include <DaybookSync/Ids>
 
 namespace daybook {
 
@@ -42,5 +43,7 @@ FieldValue objectOf(const Fields &members);
 int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum);
 QStringList textsOf(const FieldValue &set);   ///< decodes the value of a Field::TextSet
 FieldValue textSet(const QStringList &texts); ///< reverses textsOf()
+QList<RecordId> idsIn(const FieldValue &set); ///< returns those textsOf() that are ids
+FieldValue idSet(const QList<RecordId> &ids); ///< reverses idsIn()
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #include "models/recurring/dueitems.h"
 
+#include "models/checks/repeatedoccurrences.h"
 #include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"
 #include "models/subjects/money/paymentmatcher.h"
@@ -71,6 +72,57 @@ Result<QList<Entry>> entriesAround(const RecordReader &reader, const Tracker &tr
     return entries;
 }
 
+/// Returns the newer of the rules of \p item and its similar entry if both make equal entries due from now
+/// on.
+RecordId redundantRuleOf(const Tracker &tracker, const DueItem &item)
+{
+    const auto ruleOf = [&tracker](const EntryFields &entry) -> const Recurrence & {
+        return *std::ranges::find(tracker.recurrences, entry.occurrence->ruleId, &Recurrence::id);
+    };
+    const Recurrence &own = ruleOf(item.entry);
+    const Recurrence &other = ruleOf(item.similar->fields);
+    const Recurrence::Term &first = own.terms.last();
+    const Recurrence::Term &second = other.terms.last();
+    const QDate last = daysOf(item.occurrence()).to;
+    const bool isRedundant = own.id != other.id && own.isRunning(last) && other.isRunning(last) &&
+                             first.entry.values == second.entry.values &&
+                             first.schedule.interval == second.schedule.interval &&
+                             first.schedule.isMonthly() == second.schedule.isMonthly() &&
+                             (first.schedule.isMonthly() || first.schedule == second.schedule);
+    return isRedundant ? std::max(own.id, other.id) : RecordId();
+}
+
+/// Gives each of \p items the recurring entry or the other item that it repeats, unless it has a similar
+/// entry. \p near has the entriesAround() the items.
+Result<void> addRepeatedOccurrences(const RecordReader &reader, const Tracker &tracker, QList<Entry> near,
+                                    QList<DueItem> &items)
+{
+    if (items.isEmpty())
+        return {};
+    // An entry of any period can show that two rules are both real.
+    for (const Recurrence &rule : tracker.recurrences) {
+        if (std::ranges::none_of(tracker.recurrences, std::bind_front(mayRepeatEachOther, std::cref(rule))))
+            continue;
+        near.removeIf([&rule](const Entry &entry) {
+            return entry.fields.occurrence && entry.fields.occurrence->ruleId == rule.id;
+        });
+        TRY_ASSIGN(const auto records, reader.records(entriesOfRule(rule.id)));
+        for (const Record &record : records)
+            near += Entry::from(record);
+    }
+    const qsizetype firstItem = near.size();
+    for (const DueItem &item : std::as_const(items))
+        near.append({{}, item.entry});
+    for (const QList<PaymentPair> pairs = matchOccurrences(tracker, near); const PaymentPair &pair : pairs) {
+        if (pair.actual < firstItem || items.at(pair.actual - firstItem).similar)
+            continue;
+        DueItem &item = items[pair.actual - firstItem];
+        item.similar = near.at(pair.expected);
+        item.redundantRuleId = redundantRuleOf(tracker, item);
+    }
+    return {};
+}
+
 } // namespace
 
 Query entriesOfRule(const RecordId &ruleId)
@@ -112,6 +164,7 @@ Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &track
     for (const QList<PaymentPair> pairs = matchPayments(tracker, open, candidates);
          const PaymentPair &pair : pairs)
         items[pair.expected].similar = stored[pair.actual];
+    TRY(addRepeatedOccurrences(reader, tracker, stored, items));
     return items;
 }
 

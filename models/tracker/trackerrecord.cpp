@@ -189,9 +189,6 @@ Fields encodeProperties(const Tracker &tracker)
     Fields merged;
     for (const auto &[from, to] : tracker.mergedFields.asKeyValueRange())
         merged.set(from, to);
-    QStringList distinct;
-    for (const RecordId &id : tracker.distinctFrom)
-        distinct += id.toString();
     const bool isFirstFieldHidden = tracker.fields.value(0).isHidden;
     const FieldValue defaultValue = isFirstFieldHidden ? FieldValue() : encodeQuantity(tracker.defaultValue);
     const QString mergedInto = tracker.isMerged() ? tracker.mergedInto.toString() : QString();
@@ -213,7 +210,7 @@ Fields encodeProperties(const Tracker &tracker)
             {u"mergedInto"_s, mergedInto},
             {u"mergedFields"_s, objectOf(merged)},
             {u"mergedProperties"_s, objectOf(tracker.mergedProperties)},
-            {u"distinctFrom"_s, textSet(distinct)}};
+            {u"distinctFrom"_s, idSet(tracker.distinctFrom)}};
 }
 
 Result<void> checkNameAndUnit(const QString &name, const QString &unit)
@@ -290,10 +287,7 @@ Tracker decodeTracker(const Record &record)
     if (std::ranges::all_of(tracker.fields, &TrackerField::isHidden))
         tracker.fields.first().isHidden = false;
     decodeState(stored, tracker);
-    for (const QStringList texts = textsOf(stored.value(u"distinctFrom"_s)); const QString &text : texts) {
-        if (const auto other = RecordId::fromString(text))
-            tracker.distinctFrom += *other;
-    }
+    tracker.distinctFrom = idsIn(stored.value(u"distinctFrom"_s));
     tracker.applyTargetHistories();
     return tracker;
 }

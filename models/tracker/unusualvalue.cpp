@@ -58,6 +58,11 @@ QString UnusualValue::question(const QLocale &locale) const
                                 "it another purchase?")
             .arg(formatQuantity(field, adjacentValue, locale),
                  locale.toString(adjacentTime.date(), QLocale::ShortFormat));
+    case Reason::SameOccurrence:
+        return Plausibility::tr("This recurring entry is already recorded for %1. Is this another one?")
+            .arg(locale.toString(adjacentTime.date(), QLocale::ShortFormat));
+    case Reason::DeletedPayment:
+        return Plausibility::tr("Another entry for this payment has been deleted. Does the payment count?");
     case Reason::ImportedCopy:
         return Plausibility::tr("This imported entry equals another one. Do both count?");
     case Reason::InFuture:

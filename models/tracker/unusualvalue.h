@@ -30,6 +30,8 @@ struct UnusualValue
         SamePortion,    ///< an entry at `adjacentTime` records this portion already
         SamePayment,    ///< a bank row or a recurring entry has this payment already
         SameFillUp,     ///< an entry at `adjacentTime` has this fuel at this odometer already
+        SameOccurrence, ///< another recurring entry records this event, which is no payment
+        DeletedPayment, ///< the row was imported although its paired entry had been deleted
         ImportedCopy    ///< the entry was imported before its original had synced
     };
 
@@ -39,7 +41,7 @@ struct UnusualValue
     Quantity value = {};
     /// The next reading for AboveNextReading, the second value for Swapped, and otherwise the previous value.
     Quantity adjacentValue = {};
-    EntryTime adjacentTime = {}; ///< of the other entry, if this one may repeat it
+    EntryTime adjacentTime = {}; ///< of the other entry, if the reason is a repetition
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
     bool isAboutDuplicate() const { return reason >= Reason::SamePayment; }

@@ -101,7 +101,7 @@ QString recordFieldTitle(const Collection &collection, const QString &name)
         return trackerMemberTitle(name);
     if (collection.name == trackerSettingCollection().name)
         return name == u"value" ? EntryText::tr("Setting") : QString();
-    if (name == u"time" || name == u"replacedReadings" || name == u"rule")
+    if (name == u"time" || name == u"replacedReadings" || name == u"rule" || name == u"distinctFrom")
         return {};
     const QMap<QString, QString> titles{{u"value"_s, fieldTitle(u"values"_s)},
                                         {u"period"_s, EntryText::tr("Recurring entry for")},

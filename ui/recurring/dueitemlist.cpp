@@ -244,11 +244,17 @@ DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)
     if (item.similar) {
         const EntryFields &similar = item.similar->fields;
         //: A value and a day
-        parts += tr("Similar entry: %1 (%2)")
+        const QString existing = tr("Similar entry: %1 (%2)");
+        //: A value and a day
+        const QString due = tr("Also due: %1 (%2)");
+        parts += (item.similar->id.isNull() ? due : existing)
                      .arg(readingsText(tracker, similar, locale()),
                           dayText(similar.recordedAt.date(), today, locale()));
         parts += similar.note.simplified();
-        buttons.prepend({"useSimilarButton", tr("Use Existing"), run(Command::UseSimilar)});
+        if (!item.redundantRuleId.isNull())
+            buttons.prepend({"stopDuplicateButton", tr("Stop Duplicate"), run(Command::UseSimilar)});
+        else if (!item.similar->id.isNull())
+            buttons.prepend({"useSimilarButton", tr("Use Existing"), run(Command::UseSimilar)});
     }
     parts.removeAll(QString());
     return {.tracker = tracker,

@@ -1,5 +1,6 @@
 #include "models/recurring/editing/recurrenceeditor.h"
 
+#include "models/checks/repeatedoccurrences.h"
 #include "models/recurring/dueitems.h"
 #include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
@@ -44,6 +45,45 @@ void keepPeriodsSettled(Recurrence &rule, const Recurrence &previous, const QSet
     }
 }
 
+/// Stops the DueItem::redundantRuleId of \p item for as long as the other rule runs.
+void stopRedundantRule(Tracker &tracker, const DueItem &item)
+{
+    const bool isOwn = item.redundantRuleId == item.occurrence().ruleId;
+    const EntryFields &kept = isOwn ? item.similar->fields : item.entry;
+    const auto rule = std::ranges::find(tracker.recurrences, item.redundantRuleId, &Recurrence::id);
+    const auto other = std::ranges::find(tracker.recurrences, kept.occurrence->ruleId, &Recurrence::id);
+    if (rule == tracker.recurrences.end() || other == tracker.recurrences.end())
+        return;
+    const QDate last = (isOwn ? item.entry : item.similar->fields).recordedAt.date();
+    if (other->until.isValid())
+        rule->skip({last.addDays(1), other->until});
+    else if (rule->until.isNull() || last < rule->until)
+        rule->until = last;
+}
+
+/// Returns the changes that skip \p items. Calls \p onSkipped with each item and its tracker.
+Result<QList<RecordChange>> skipChanges(const RecordReader &reader, const QList<DueItem> &items,
+                                        void (*onSkipped)(Tracker &, const DueItem &) = nullptr)
+{
+    TRY_ASSIGN(const auto stored, trackerRecords(reader));
+    QList<RecordChange> changes;
+    for (QList<Tracker> all = TrackerList(stored).all(); Tracker & tracker : all) {
+        if (tracker.recurrences.isEmpty())
+            continue;
+        for (const DueItem &item : items) {
+            const auto rule =
+                std::ranges::find(tracker.recurrences, item.occurrence().ruleId, &Recurrence::id);
+            if (rule == tracker.recurrences.end())
+                continue;
+            rule->skip(daysToSkip(*rule, item));
+            if (onSkipped)
+                onSkipped(tracker, item);
+        }
+        changes += settingChanges(tracker, {});
+    }
+    return changes;
+}
+
 } // namespace
 
 Result<void> RecurrenceEditor::saveRecurrence(Tracker tracker, Recurrence rule)
@@ -59,6 +99,12 @@ Result<void> RecurrenceEditor::saveRecurrence(Tracker tracker, Recurrence rule)
         entry = checked.fields();
     }
     if (isNew) {
+        // The user has seen the running rules, and has chosen another name.
+        for (const Recurrence &other : std::as_const(tracker.recurrences)) {
+            if (other.isRunning(day) && mayRepeatEachOther(rule, other) &&
+                !haveSameName(rule.terms.last().entry, other.terms.last().entry))
+                rule.distinctFrom += other.id;
+        }
         tracker.recurrences += rule;
     } else {
         TRY_ASSIGN(const auto settled, settledPeriods(m_store, rule.id));
@@ -72,33 +118,29 @@ Result<void> RecurrenceEditor::saveRecurrence(Tracker tracker, Recurrence rule)
 
 Result<void> RecurrenceEditor::skipDueItems(const QList<DueItem> &items)
 {
-    TRY_ASSIGN(const auto stored, trackerRecords(m_store));
-    QList<RecordChange> changes;
-    for (QList<Tracker> all = TrackerList(stored).all(); Tracker & tracker : all) {
-        if (tracker.recurrences.isEmpty())
-            continue;
-        for (const DueItem &item : items) {
-            const auto rule =
-                std::ranges::find(tracker.recurrences, item.occurrence().ruleId, &Recurrence::id);
-            if (rule != tracker.recurrences.end())
-                rule->skip(daysToSkip(*rule, item));
-        }
-        changes += settingChanges(tracker, {});
-    }
+    TRY_ASSIGN(const auto changes, skipChanges(m_store, items));
     return m_store.apply(MutationKind::Edit, changes);
 }
 
 Result<void> RecurrenceEditor::useSimilarEntries(const QList<DueItem> &items)
 {
+    TRY_ASSIGN(const TrackerList trackers, m_store.trackers());
     QList<RecordChange> changes;
+    QList<DueItem> repetitions;
     for (const DueItem &item : items) {
         if (!item.similar)
             continue;
+        // Moving a recurring entry to this period would make its own period due.
+        if (trackers.forId(item.entry.trackerId).ownOccurrence(item.similar->fields)) {
+            repetitions += item;
+            continue;
+        }
         EntryFields settling = item.similar->fields;
         settling.occurrence = item.entry.occurrence;
         changes.append({item.similar->id, item.similar->fields, settling, entryCollection().name});
     }
-    return m_store.apply(MutationKind::Edit, changes);
+    TRY_ASSIGN(const auto ruleChanges, skipChanges(m_store, repetitions, stopRedundantRule));
+    return m_store.apply(MutationKind::Edit, changes + ruleChanges);
 }
 
 } // namespace daybook

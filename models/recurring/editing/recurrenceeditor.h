@@ -17,7 +17,7 @@ public:
     /// Settles \p items without entries, as one undo step.
     Result<void> skipDueItems(const QList<DueItem> &items);
     /// Settles each of \p items with its DueItem::similar entry, as one undo step. Ignores the items without
-    /// one.
+    /// one. Skips an item whose similar entry is recurring too, and stops its DueItem::redundantRuleId.
     Result<void> useSimilarEntries(const QList<DueItem> &items);
 
 private:

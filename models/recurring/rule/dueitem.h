@@ -8,11 +8,21 @@ namespace daybook {
 struct DueItem
 {
     EntryFields entry; ///< the draft that Add stores; has the due date and EntryFields::occurrence
-    std::optional<Entry> similar =
-        {}; ///< a stored entry that probably is this item; Add All then omits the item
+    /// An entry that probably is this item; Add All then omits the item. Its id is null if it is the due item
+    /// of another rule.
+    std::optional<Entry> similar = {};
+    /// The rule that repeats an older one in all later periods, if `similar` belongs to one of the two.
+    /// RecurrenceEditor::useSimilarEntries() stops it.
+    RecordId redundantRuleId = {};
 
     QDate day() const { return entry.recordedAt.date(); }
     Occurrence occurrence() const { return entry.occurrence.value_or(Occurrence()); }
+    /// Returns \p draft of this item as the user adds it. Adding it despite `similar` confirms both.
+    EntryFields added(EntryFields draft) const
+    {
+        draft.isConfirmed = draft.isConfirmed || similar;
+        return draft;
+    }
 
     bool operator==(const DueItem &) const = default;
 };

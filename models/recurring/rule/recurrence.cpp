@@ -42,7 +42,8 @@ const Collection &recurrenceCollection()
         .fields = {{.name = u"tracker"_s, .isRequired = true, .mergeGroup = 1},
                    {.name = u"terms"_s, .type = Field::Json, .isRequired = true, .mergeGroup = 1},
                    {.name = u"until"_s, .type = Field::Date},
-                   {.name = u"skipped"_s, .type = Field::TextSet}},
+                   {.name = u"skipped"_s, .type = Field::TextSet},
+                   {.name = u"distinctFrom"_s, .type = Field::TextSet}},
         // Entries name the id of their rule, so the resolution of a conflict must not copy it.
         .implicitState = [](const Fields &) { return Fields(); }};
     return collection;
@@ -70,6 +71,7 @@ std::optional<Recurrence> Recurrence::from(const Record &record)
             days.isBounded())
             rule.skipped += days;
     }
+    rule.distinctFrom = idsIn(record.fields.value(u"distinctFrom"_s));
     return rule;
 }
 
@@ -86,7 +88,8 @@ Fields Recurrence::toFields(const RecordId &trackerId) const
     return {{u"tracker"_s, trackerId.toString()},
             {u"terms"_s, JsonText{'[' + objects.join(',') + ']'}},
             {u"until"_s, until.toString(Qt::ISODate)},
-            {u"skipped"_s, textSet(ranges)}};
+            {u"skipped"_s, textSet(ranges)},
+            {u"distinctFrom"_s, idSet(distinctFrom)}};
 }
 
 const Recurrence::Term &Recurrence::termOn(QDate day) const

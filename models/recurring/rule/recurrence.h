@@ -27,10 +27,11 @@ struct Recurrence
         bool operator==(const Term &) const = default;
     };
 
-    RecordId id;                   ///< see EntryStore::newId()
-    QList<Term> terms = {};        ///< at least one, oldest first
-    QDate until = {};              ///< the last day, or null
-    QList<DateRange> skipped = {}; ///< bounded ranges in which nothing is due; see skip()
+    RecordId id;                       ///< see EntryStore::newId()
+    QList<Term> terms = {};            ///< at least one, oldest first
+    QDate until = {};                  ///< the last day, or null
+    QList<DateRange> skipped = {};     ///< bounded ranges in which nothing is due; see skip()
+    QList<RecordId> distinctFrom = {}; ///< the similar rules that a user keeps in addition to this one
 
     /// Converts \p record of recurrenceCollection(). Returns no value if it is invalid.
     static std::optional<Recurrence> from(const Record &record);

@@ -378,6 +378,7 @@ void SettingMerger::mergeRules()
             if (answer == MergeAnswer::Target)
                 std::swap(rule, other);
             if (answer == MergeAnswer::Both) {
+                rule.distinctFrom += other.id;
                 target.recurrences += other;
             } else {
                 rule.skipped += other.skipped;

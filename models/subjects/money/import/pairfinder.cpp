@@ -116,7 +116,7 @@ Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tr
         // If the user has typed the payment, pairing the row with the item would record it twice. The period
         // of the item then only extends the dates that the row can have.
         auto typed = expected.end();
-        if (item.similar)
+        if (item.similar && !item.similar->id.isNull())
             typed = std::ranges::find(expected, item.similar->id, &Entry::id);
         if (typed != expected.end())
             typed->fields.occurrence = item.entry.occurrence;
