@@ -145,7 +145,7 @@ Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId 
 Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &tracker, QDate lastDay)
 {
     QList<DueItem> items;
-    if (!tracker.isActive())
+    if (!tracker.isActive() && !tracker.isMerged())
         return items;
     QList<Entry> open;
     for (const Recurrence &rule : tracker.recurrences) {

@@ -97,6 +97,31 @@ TrackerList::TrackerList(const QList<Record> &records, const QList<EntryFields> 
     m_listed = byName.values();
 }
 
+/// Gives the rules that an offline device has added to a merged tracker, or has changed there, to its target.
+/// Their merge bases still name the merged tracker, so saving the target stores the move.
+void TrackerList::moveLateRules()
+{
+    for (Tracker &source : m_trackers) {
+        if (!source.isMerged())
+            continue;
+        for (const QList<Recurrence> rules = source.recurrences; Recurrence rule : rules) {
+            QSet<RecordId> targetIds;
+            for (Recurrence::Term &term : rule.terms) {
+                const EntryFields moved = followMerges({.trackerId = source.id, .values = term.entry.values});
+                term.entry.values = moved.values;
+                targetIds += moved.trackerId;
+            }
+            const auto target = m_trackers.find(*targetIds.cbegin());
+            if (targetIds.size() > 1 || target == m_trackers.end() || !target->stored.record ||
+                target->isRemoved())
+                continue;
+            target->recurrences += rule;
+            target->stored.rules.insert(rule.id, source.stored.rules.take(rule.id));
+            source.recurrences.removeIf([&rule](const Recurrence &own) { return own.id == rule.id; });
+        }
+    }
+}
+
 QList<Tracker> TrackerList::ordered() const
 {
     const auto isArranged = [](const Tracker &tracker) {

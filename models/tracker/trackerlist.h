@@ -48,6 +48,8 @@ public:
     bool operator==(const TrackerList &other) const { return m_trackers == other.m_trackers; }
 
 private:
+    void moveLateRules();
+
     QMap<RecordId, Tracker> m_trackers;
     QList<Tracker> m_listed;
 };
