@@ -94,6 +94,30 @@ Result<void> validateEntry(const Fields &fields)
     return {};
 }
 
+/// Merges the entries that two devices have added for one due item. See "Recurring entries" in trackers.md.
+std::optional<Fields> mergeDueEntries(const Fields &local, const std::optional<Fields> &remote)
+{
+    const QString rowMember = u"importedRow"_s;
+    if (!remote) // The period is due again, but the row of a deleted payment is not.
+        return local.contains(rowMember) ? std::nullopt : std::optional(local);
+    if (local.contains(rowMember) == remote->contains(rowMember))
+        return {};
+    const Fields &paired = local.contains(rowMember) ? local : *remote;
+    Fields merged = local.contains(rowMember) ? *remote : local;
+    const EntryFields row = EntryFields::from(paired);
+    const EntryFields added = EntryFields::from(merged);
+    const auto differ = [](const auto &a, const auto &b) { return !a.isEmpty() && !b.isEmpty() && a != b; };
+    if (row.trackerId != added.trackerId || row.values.keys() != added.values.keys() ||
+        differ(row.note, added.note) || differ(row.label, added.label) || differ(row.parts, added.parts))
+        return {};
+    for (const auto &[name, value] : paired) {
+        if (name == u"values" || (!merged.contains(name) && name != u"time"))
+            merged.set(name, value);
+    }
+    // The entry now differs from the result of the import, so undoing the import keeps it.
+    return merged.set(rowMember, objectOf(membersOf(paired.value(rowMember)).set(u"merged"_s, true)));
+}
+
 } // namespace
 
 const Collection &entryCollection()
@@ -120,7 +144,8 @@ const Collection &entryCollection()
                           {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}},
         .aliasId = [](const Fields &fields) { return EntryFields::from(fields).importedRow; },
         // A character takes up to 6 bytes of JSON.
-        .maximumBytes = 320 * 1024};
+        .maximumBytes = 320 * 1024,
+        .mergeCreations = mergeDueEntries};
     return collection;
 }
 

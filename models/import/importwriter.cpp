@@ -100,14 +100,11 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
         return QList<RecordChange>();
     QList<RecordChange> updates;
     QList<NewRecord> additions;
-    QList<NewRecord> dueEntries;
     for (const CheckedRow &row : rows) {
         if (m_destinations.contains(row.trackerId()))
             updates += trackerChanges(m_destinations.take(row.trackerId()));
         if (const RecordChange &change = row.change(); change.before)
             updates += change;
-        else if (change.after->contains(u"rule"_s))
-            dueEntries.append({change.id, *change.after});
         else
             additions.append({change.id, *change.after});
     }
@@ -115,11 +112,6 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
         if (!updates.isEmpty())
             TRY(m_store->apply(MutationKind::BulkInsert, updates));
         TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
-        // Adopting the entry of another device would lose the amount of the row.
-        if (!dueEntries.isEmpty())
-            TRY(m_store->insert(entryCollection().name, dueEntries,
-                                {.ifDeleted = InsertPolicy::IfDeleted::Restore,
-                                 .ifOnServer = InsertPolicy::IfOnServer::Share}));
         return {};
     }));
     return takeChanges();

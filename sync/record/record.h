@@ -104,7 +104,8 @@ struct InsertPolicy
         /// unless the creation is unsent.
         Share,
         /// The record takes the server state, unless that is a deletion or the record has been changed since
-        /// its creation. Undo keeps a record that another device has created.
+        /// its creation. Undo keeps a record that another device has created. See also
+        /// Collection::mergeCreations.
         Adopt,
     };
 

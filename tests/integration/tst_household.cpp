@@ -549,7 +549,7 @@ private Q_SLOTS:
             A: due add --all
             A: sync
             B: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
-            B exits 4: sync => conflict
+            sync
             AB: stats Home --json => "spending": 900,)"_s);
         row("one device types the rent while another imports it", uR"(
             sign in B

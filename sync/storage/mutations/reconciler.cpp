@@ -39,6 +39,12 @@ bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> 
            existsOnServer(server) && operation.fields == server->fields;
 }
 
+/// Returns true if Collection::mergeCreations applies to \p operation.
+bool isMergedCreation(const Operation &operation)
+{
+    return operation.yieldsToServer && operation.collection.mergeCreations && !operation.recordId.isDerived();
+}
+
 /// Returns true if \p server, the result of \p operation, has other values than the operation sent.
 bool isAdjusted(const Operation &operation, const ServerState &server)
 {
@@ -262,7 +268,7 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     const std::optional<ServerState> &remote = record->server;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
     const bool adoptsRemote = operation.yieldsToServer && existsOnServer(remote) && unfinished.size() == 1 &&
-                              !record->collection.implicitState;
+                              !record->collection.implicitState && !isMergedCreation(operation);
     if (adoptsRemote || isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));
@@ -376,6 +382,10 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
 {
     if (matchesServerState(record))
         return m_context.replaceOperations(transaction, record.id, nullptr);
+    if (!record.deleted && record.server && isMergedCreation(conflicting)) {
+        const auto merged = record.collection.mergeCreations(record.fields, serverFields(record.server));
+        return merged ? applyMerge(transaction, record, *merged) : Result<void>();
+    }
     if (record.deleted || !existsOnServer(record.server))
         return {};
     const Fields &remote = record.server->fields;
@@ -417,15 +427,17 @@ Result<void> Reconciler::applyMerge(Transaction &transaction, const Record &reco
     const Fields &remote = record.server->fields;
     if (!prepareFields(record.collection, merged))
         return {};
-    if (merged == remote)
+    if (merged == remote && !record.server->deleted)
         return m_context.replaceOperations(transaction, record.id, nullptr);
     if (merged != record.fields) {
         TRY(m_context.revisions.append(transaction, record, RevisionReason::Merged, m_context.clock.now()));
         TRY(m_context.records.updateLocalState(transaction, record.id, merged, false));
     }
-    const Operation update =
+    Operation update =
         makeOperation(record.collection, OperationType::Update, record.id, merged, record.server->version,
-                      remote, m_context.random, m_context.clock.now());
+                      record.server->deleted ? merged : remote, m_context.random, m_context.clock.now());
+    // A tombstone has no fields, so it is no merge base if another device restores the record first.
+    update.mayExistOnServer = record.server->deleted;
     return m_context.replaceOperations(transaction, record.id, &update);
 }
 

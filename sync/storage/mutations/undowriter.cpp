@@ -108,8 +108,9 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
                       : std::nullopt;
     const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != after);
     const bool isSynced = record.server && pending.operations.isEmpty();
+    const bool keepsChange = !isSynced || (kind == MutationKind::BulkInsert && !restored);
     if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
-        (isChangedSince && !isSynced))
+        (isChangedSince && keepsChange))
         return {};
     Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, adjusted, record) : undoMutation(restored, record);
