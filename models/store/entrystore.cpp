@@ -233,7 +233,7 @@ Result<QList<RecordChange>> EntryStore::datedChanges(Tracker tracker, QDate targ
     TRY_ASSIGN(const QDate day, today());
     tracker = withStartTimes(tracker, day, handle().clock->now());
     subjectOf(tracker).dateSettings(tracker, day);
-    return trackerChanges(tracker, targetStart);
+    return timedTrackerChanges(tracker, targetStart, handle().clock->now());
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)

@@ -88,6 +88,9 @@ TrackerList::TrackerList(const QList<Record> &records, const QList<EntryFields> 
             tracker != m_trackers.end() && tracker->stored.record)
             addStoredSetting(*tracker, setting);
     }
+    for (Tracker &tracker : m_trackers)
+        removeReplacedTargets(tracker);
+    moveLateRules();
     numberNamesakes(m_trackers);
     QMultiMap<std::pair<QString, int>, Tracker> byName;
     for (const Tracker &tracker : std::as_const(m_trackers)) {

@@ -19,7 +19,7 @@ constexpr int maxSettingDecimals = 6;
 /// Returns the part of \p setting that identifies it. Such a record has no effect.
 Fields inactiveSetting(const Fields &setting)
 {
-    return Fields(setting).set(u"value"_s, {}).set(u"copied"_s, {});
+    return Fields(setting).set(u"value"_s, {}).set(u"copied"_s, {}).set(u"setAt"_s, {});
 }
 
 RecordId settingIdOf(const RecordId &trackerId, const Fields &setting)
@@ -137,6 +137,25 @@ bool decodeSetting(const Fields &setting, Tracker &tracker)
     return true;
 }
 
+/// Returns true if \p a and \p b are settings of one history, and \p a starts earlier.
+bool precedesInHistory(const Fields &a, const Fields &b)
+{
+    const auto isEqual = [&](const QString &name) { return a.value(name) == b.value(name); };
+    return isEqual(u"kind"_s) && isEqual(u"field"_s) && isEqual(u"label"_s) &&
+           a.get<QString>(u"from"_s) < b.get<QString>(u"from"_s);
+}
+
+/// Returns the time in epoch milliseconds at which a user has chosen the target \p setting, or 0.
+qint64 timeOfChoice(const Fields &setting)
+{
+    qint64 latest = 0;
+    if (!setting.contains(u"setAt"_s))
+        return latest;
+    for (const QStringList texts = textsOf(setting.value(u"setAt"_s)); const QString &text : texts)
+        latest = std::max(latest, text.toLongLong());
+    return latest;
+}
+
 } // namespace
 
 const Collection &trackerSettingCollection()
@@ -150,7 +169,9 @@ const Collection &trackerSettingCollection()
                    {.name = u"sensor"_s},
                    {.name = u"label"_s},
                    {.name = u"value"_s, .type = Field::Json, .mergeGroup = 1},
-                   {.name = u"copied"_s, .type = Field::Boolean, .mergeGroup = 1}},
+                   {.name = u"copied"_s, .type = Field::Boolean, .mergeGroup = 1},
+                   // A set, so that two devices can choose the same budget without a conflict.
+                   {.name = u"setAt"_s, .type = Field::TextSet}},
         .implicitState = inactiveSetting};
     return collection;
 }
@@ -245,6 +266,46 @@ void addStoredSetting(Tracker &tracker, const Record &setting)
         tracker.applyTargetHistories();
 }
 
+void removeReplacedTargets(Tracker &tracker)
+{
+    QList<Fields> chosen;
+    for (const Fields &setting : std::as_const(tracker.stored.settings)) {
+        if (setting.contains(u"setAt"_s))
+            chosen += setting;
+    }
+    for (const Fields &setting : std::as_const(chosen)) {
+        const auto replaces = [&setting](const Fields &other) {
+            return precedesInHistory(other, setting) && timeOfChoice(other) > timeOfChoice(setting);
+        };
+        TrackerField *field = tracker.field(setting.get<QString>(u"field"_s));
+        if (!field || std::ranges::none_of(chosen, replaces))
+            continue;
+        const auto labelKey = setting.get<QString>(u"label"_s);
+        const QDate from = QDate::fromString(setting.get<QString>(u"from"_s), Qt::ISODate);
+        (labelKey.isEmpty() ? field->targetHistory : field->labelTargets[labelKey])
+            .removeIf([from](const Target &target) { return target.from == from; });
+        tracker.applyTargetHistories();
+    }
+}
+
+QList<RecordChange> timedTrackerChanges(const Tracker &tracker, QDate targetStart, Instant now)
+{
+    QList<RecordChange> changes = trackerChanges(tracker, targetStart);
+    if (!tracker.stored.record)
+        return changes;
+    qint64 time = toEpochMilliseconds(now);
+    for (const Fields &setting : tracker.stored.settings) // The clock of another device can be ahead.
+        time = std::max(time, timeOfChoice(setting) + 1);
+    const QMap<RecordId, Fields> settings = encodeSettings(tracker, targetStart);
+    for (RecordChange &change : changes) {
+        const Fields setting = settings.value(change.id);
+        if (setting.get<QString>(u"kind"_s) == settingkind::target &&
+            std::ranges::none_of(settings, std::bind_front(precedesInHistory, std::cref(setting))))
+            change.after->set(u"setAt"_s, textSet({QString::number(time)}));
+    }
+    return changes;
+}
+
 QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
 {
     // Comparing with the decoded records, instead of the records themselves, finds only the user's changes.
@@ -252,15 +313,18 @@ QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
     for (const auto &[id, setting] : tracker.stored.settings.asKeyValueRange())
         decodeSetting(setting, original);
     original.applyTargetHistories();
+    original.stored.settings = tracker.stored.settings;
+    removeReplacedTargets(original);
     QMap<RecordId, Fields> previous = encodeSettings(original);
 
     QList<RecordChange> changes;
     const QString &settingsName = trackerSettingCollection().name;
     for (const auto settings = encodeSettings(tracker, targetStart);
          const auto &[id, after] : settings.asKeyValueRange()) {
-        if (previous.take(id) != after)
-            changes.append(
-                {id, tracker.stored.settings.value(id, inactiveSetting(after)), after, settingsName});
+        if (previous.take(id) == after)
+            continue;
+        const Fields before = tracker.stored.settings.value(id, inactiveSetting(after));
+        changes.append({id, before, Fields(after).set(u"setAt"_s, before.value(u"setAt"_s)), settingsName});
     }
     for (const auto &[id, stored] : tracker.stored.settings.asKeyValueRange()) {
         if (previous.contains(id))

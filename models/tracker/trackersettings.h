@@ -15,6 +15,7 @@ inline constexpr QLatin1StringView skippedDay("skip");
 inline constexpr QLatin1StringView goal("goal");
 inline constexpr QLatin1StringView constant("constant");
 inline constexpr QLatin1StringView sensor("sensor");
+inline constexpr QLatin1StringView importClaim("import"); ///< see importclaims.h; no part of a Tracker
 } // namespace settingkind
 
 /// Converts \p setting of trackerSettingCollection(), unless it has one of the kinds above.
@@ -35,6 +36,12 @@ void addStoredSetting(Tracker &tracker, const Record &setting);
 QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart = {});
 /// Returns true if \p tracker was read with \p goal for the field \p fieldKey.
 bool isStoredGoal(const Tracker &tracker, const QString &fieldKey, const Goal &goal);
+
+/// Removes each stored target of \p tracker that starts later than a more recently chosen one. The device
+/// that chose the other target would have removed it, but was offline.
+void removeReplacedTargets(Tracker &tracker);
+/// Works like trackerChanges(), and records \p now in each new current target, for removeReplacedTargets().
+QList<RecordChange> timedTrackerChanges(const Tracker &tracker, QDate targetStart, Instant now);
 
 /// Returns the part of trackerChanges() that stores settings and rules.
 QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart);
