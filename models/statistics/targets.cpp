@@ -27,6 +27,18 @@ bool isExcusedMiss(const Tracker &tracker, const Period &period, int comparison)
     return comparison < 0 && std::ranges::any_of(tracker.skippedDays, isInPeriod);
 }
 
+/// Returns true if \p period meets the maximum 0 of \p field only because nothing was recorded in a pause.
+bool isPausedAbstinence(const Tracker &tracker, const TrackerField &field, const Period &period,
+                        int comparison)
+{
+    if (comparison != 0 || tracker.skippedDays.isEmpty() || field.upperLimit() != Rational())
+        return false;
+    QDate day = period.range.from;
+    while (day <= period.range.to && tracker.skippedDays.contains(day))
+        day = day.addDays(1);
+    return day > period.range.to;
+}
+
 /// Compares the target periods that overlap \p days with the target. Omits a period whose result is still
 /// open: a partial period can only reach a minimum or exceed a maximum. A period has the target of its last
 /// day. Also omits a period that misses the target but is excused.
@@ -51,7 +63,8 @@ QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker
         const int comparison = field.compareWithTarget(*total);
         const bool isDecided =
             !bucket.isPartial || comparison > 0 || (comparison == 0 && field.hasPositiveMinimum());
-        if (isDecided && !isExcusedMiss(tracker, period, comparison))
+        if (isDecided && !isExcusedMiss(tracker, period, comparison) &&
+            !isPausedAbstinence(tracker, field, period, comparison))
             outcomes.append({period.range, comparison});
     }
     return outcomes;

@@ -296,7 +296,7 @@ Result<bool> EntryStore::storeImpliedSettings(const TrackerList &recent)
     const auto changesOf = [&](const TrackerList &list) -> Result<QList<RecordChange>> {
         QList<RecordChange> changes;
         for (const Tracker &before : list.listed()) {
-            if (!before.stored.record || !traitsOf(before).hasPortions)
+            if (!before.stored.record || !(traitsOf(before).hasPortions || traitsOf(before).hasCheckedDays))
                 continue;
             Tracker tracker = before;
             TRY_ASSIGN(const QDate day, today());

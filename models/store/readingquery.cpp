@@ -11,6 +11,7 @@
 #include "models/subjects/car/fillupreadings.h"
 #include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/habit/habitcomparison.h"
+#include "models/subjects/habit/habitpause.h"
 #include "models/subjects/meter/registers.h"
 #include "models/subjects/meter/rowfigures.h"
 #include "models/subjects/money/cashflow.h"
@@ -101,9 +102,10 @@ private:
 };
 
 /// Returns the view \p fieldKey of \p tracker, with the options of its subject.
-TrackerView viewOf(const Tracker &tracker, const QString &fieldKey)
+TrackerView viewOf(const Tracker &tracker, const QString &fieldKey, QDate today)
 {
     TrackerView view(tracker, fieldKey);
+    view.skippedDays += archivedDays(tracker, today);
     view.countsNotes = traitsOf(view).isMainlyNote;
     view.hasMeansByLabel = traitsOf(view).hasMeansByLabel;
     prepareRegisters(view);
@@ -270,8 +272,9 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
     TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
+    const Calendar calendar(AccountSettings::from(settingRecords));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
-        TrackerView view = viewOf(tracker, fieldKey);
+        TrackerView view = viewOf(tracker, fieldKey, calendar.dayAt(now));
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
         const bool needsAllEntries =
             view.kind == TrackerKind::Meter || (isCalculated && Calculator(tracker, fieldKey).usesOdometer());
@@ -288,10 +291,8 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
             }
         }
         ViewReadings readings(m_reader, view, m_progress, repetitions, label);
-        TRY_ASSIGN(TrackerStatistics computed,
-                   computeStatistics(readings.source(), view, request.period,
-                                     Calendar(AccountSettings::from(settingRecords)), now,
-                                     request.bucketUnit));
+        TRY_ASSIGN(TrackerStatistics computed, computeStatistics(readings.source(), view, request.period,
+                                                                 calendar, now, request.bucketUnit));
         std::optional<ViewReadings> unfiltered; // The doses without the label would count as not recorded.
         if (label && traitsOf(tracker).hasPortions)
             unfiltered.emplace(m_reader, view, m_progress, repetitions);
@@ -430,7 +431,7 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        const TrackerView view = viewOf(tracker, leadingKeyOf(tracker));
+        const TrackerView view = viewOf(tracker, leadingKeyOf(tracker), calendar.dayAt(now));
         auto summary = [&]() -> Result<TrackerSummary> {
             TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
             ViewReadings readings(m_reader, view, m_progress, repetitions);

@@ -78,6 +78,12 @@ public:
     {
         if (isHabitToAvoid(tracker) && tracker.startDay.isNull() && !tracker.stored.latestEntryAt)
             tracker.startDay = today;
+        dateArchiving(tracker, today);
+    }
+
+    SettingText settingText(const SubjectSetting &setting, const Tracker &, const QLocale &) const override
+    {
+        return {tr("State"), isArchiving(setting) ? tr("Archived") : tr("Active")};
     }
 
     Result<void> addStatistics(TrackerStatistics &statistics, ReadingSource &source) const override

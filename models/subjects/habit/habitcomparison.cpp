@@ -23,8 +23,7 @@ DayValues habitDayValues(const Tracker &tracker, const TrackerStatistics &statis
             continue;
         const Rational total = bucket.fields.first().total.value_or(Rational());
         const HabitDay::State state = habitStateOn(day, total, habit, field.asOf(day), statistics.history);
-        // The calendar shows a paused day of a habit to avoid as avoided, although nothing is known about it.
-        if (state == HabitDay::Skipped || (total.sign() == 0 && habit.skippedDays.contains(day)))
+        if (state == HabitDay::Skipped)
             continue;
         result.values.insert(day, total);
         if (state == HabitDay::Done)

@@ -10,7 +10,8 @@ HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tr
 {
     if (isHabitToAvoid(tracker) && total.sign() > 0)
         return HabitDay::Missed;
-    if (isHabitToAvoid(tracker) && day >= history.from && day < history.to)
+    if (isHabitToAvoid(tracker) && day >= history.from && day < history.to &&
+        !tracker.skippedDays.contains(day))
         return HabitDay::Done;
 
     const bool isDaily = field.hasPositiveMinimum() && targetUnitOn(day, tracker, field) == PeriodUnit::Day;

@@ -2,6 +2,8 @@
 
 #include "models/subjects/subject.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {
@@ -11,6 +13,19 @@ struct HabitPause
 {
     Q_DECLARE_TR_FUNCTIONS(HabitPause)
 };
+
+constexpr QLatin1StringView archivingKind("archived");
+
+/// Returns the settings of dateArchiving(), oldest first.
+QList<SubjectSetting> archivingHistory(const Tracker &habit)
+{
+    QList<SubjectSetting> history;
+    for (const SubjectSetting &setting : habit.subjectSettings) {
+        if (setting.kind == archivingKind && setting.from.isValid())
+            insertSetting(history, setting);
+    }
+    return history;
+}
 
 } // namespace
 
@@ -52,6 +67,32 @@ std::optional<DateRange> nextPause(const Tracker &habit, QDate day)
     while (habit.skippedDays.contains(last.addDays(1)))
         last = last.addDays(1);
     return DateRange{first, last};
+}
+
+bool isArchiving(const SubjectSetting &setting) { return setting.value.get<bool>(u"archived"_s); }
+
+void dateArchiving(Tracker &habit, QDate today)
+{
+    const QList<SubjectSetting> history = archivingHistory(habit);
+    const SubjectSetting last = history.value(history.size() - 1);
+    if (isArchiving(last) != habit.isArchived())
+        habit.setSubjectSetting({.kind = archivingKind,
+                                 .from = std::max(today, last.from),
+                                 .value = {{u"archived"_s, habit.isArchived()}}});
+}
+
+QSet<QDate> archivedDays(const Tracker &habit, QDate today)
+{
+    constexpr int maxDays = 10'000; // A wrong clock can have dated a setting.
+    QSet<QDate> days;
+    const QList<SubjectSetting> history = archivingHistory(habit);
+    for (QDate day = std::max(history.value(0).from, today.addDays(-maxDays));
+         !history.isEmpty() && day < today; day = day.addDays(1)) {
+        const SubjectSetting *before = settingOn(history, day.addDays(-1));
+        if (before && isArchiving(*before) && isArchiving(*settingOn(history, day)))
+            days += day;
+    }
+    return days;
 }
 
 } // namespace daybook
