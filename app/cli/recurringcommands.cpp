@@ -133,6 +133,19 @@ Result<TrackerRule> findRule(const TrackerList &trackers, const QString &name, Q
         u"AMBIGUOUS_ID"_s};
 }
 
+/// Names the entries that the change from \p original to \p edited leaves as they are.
+Result<void> warnAboutFormerValues(const CommandContext &context, const EntryStore &store,
+                                   const Recurrence &original, const TrackerRule &edited)
+{
+    TRY_ASSIGN(const QList<Entry> entries, entriesWithFormerValues(store, original, edited.rule));
+    for (const Entry &entry : entries)
+        context.console.printWarning(
+            toSingleLine(u"The entry of %1 keeps %2. To change it, run 'daybook-cli edit %3 VALUE'."_s.arg(
+                entry.fields.recordedAt.date().toString(Qt::ISODate),
+                describeValues(edited.tracker, entry.fields), shortId(entry.id))));
+    return {};
+}
+
 /// Adds a rule, or changes the rule that \p arguments names.
 Result<ExitCode> runRecurringSave(const CommandContext &context, const RecurringArguments &arguments)
 {
@@ -157,6 +170,7 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
     if (!arguments.from.isNull())
         term.from = arguments.from.days(present).from;
     term.schedule = arguments.schedule.value_or(term.schedule);
+    const Recurrence original = edited.rule;
     edited.rule.setTerm(term, today);
     if (arguments.ends)
         edited.rule.until = today;
@@ -164,6 +178,8 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         edited.rule.until = arguments.until.days(present).to;
     TRY(RecurrenceEditor(*store).saveRecurrence(edited.tracker, edited.rule));
     context.notifyDataChanged();
+    if (!original.terms.isEmpty())
+        TRY(warnAboutFormerValues(context, *store, original, edited));
     return printRules(context, {edited}, today);
 }
 

@@ -63,17 +63,17 @@ Result<Tracker> findTrackerToRestore(const TrackerList &trackers, const QString 
     return matches.isEmpty() ? findTracker(trackers, name) : matches.first();
 }
 
-/// Returns the time at which this device has last seen \p tracker become deleted, if it still knows that.
-Result<std::optional<Instant>> deletionTime(const EntryStore &store, const Tracker &tracker)
+/// Returns the revision that the last deletion of \p tracker has replaced, if this device has it.
+Result<std::optional<Revision>> revisionBeforeDeletion(const EntryStore &store, const Tracker &tracker)
 {
     TRY_ASSIGN(const auto revisions, store.revisions(tracker.id));
     TrackerState later = tracker.state;
     for (const Revision &revision : revisions) {
         const TrackerState state = decodeTracker({trackerCollection(), tracker.id, revision.fields}).state;
         if (std::exchange(later, state) == TrackerState::Deleted && state != TrackerState::Deleted)
-            return std::optional(revision.replacedAt);
+            return std::optional(revision);
     }
-    return std::optional<Instant>();
+    return std::optional<Revision>();
 }
 
 struct TrackerUndeleteArguments
@@ -88,13 +88,17 @@ Result<ExitCode> runTrackerUndelete(const CommandContext &context, const Tracker
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const Tracker tracker, findTrackerToRestore(trackers, arguments.name));
     TRY_ASSIGN(const auto deleted, store->deletedRecords(entryCollection().name));
-    TRY_ASSIGN(const auto deletedAt, deletionTime(*store, tracker));
+    TRY_ASSIGN(const auto previous, revisionBeforeDeletion(*store, tracker));
+    // The server erases deleted entries, so an entry that this device has not downloaded in time is unknown.
+    const bool isDeletedElsewhere =
+        previous ? previous->reason == RevisionReason::ChangedRemotely
+                 : tracker.state == TrackerState::Deleted && !store->account().isLocalOnly();
     QList<RecordId> earlierIds;
     QList<RecordId> ids;
     for (const DeletedRecord &record : deleted) {
         if (EntryFields::from(record.revision.fields).trackerId != tracker.id)
             continue;
-        if (record.revision.replacedAt >= deletedAt)
+        if (!previous || record.revision.replacedAt >= previous->replacedAt)
             ids += record.id;
         else
             earlierIds += record.id;
@@ -111,7 +115,13 @@ Result<ExitCode> runTrackerUndelete(const CommandContext &context, const Tracker
     if (count < ids.size())
         text +=
             u"Repeat the command with --with-entries to restore %1.\n"_s.arg(formatEntryCount(ids.size()));
-    return context.console.printResult({{u"restored"_s, count}, {u"remaining"_s, ids.size() - count}}, text);
+    if (isDeletedElsewhere)
+        text += u"Another device has deleted the tracker, and may have had more entries. To restore\n"
+                u"those within 30 days, run this command with --with-entries on that device.\n"_s;
+    return context.console.printResult({{u"restored"_s, count},
+                                        {u"remaining"_s, ids.size() - count},
+                                        {u"deletedElsewhere"_s, isDeletedElsewhere}},
+                                       text);
 }
 
 } // namespace

@@ -1,6 +1,9 @@
 #include "app/controllers/recurrencecontroller.h"
 
+#include "models/calendar/datetimeformat.h"
+#include "models/recurring/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/tracker/valuetext.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/recurring/dueitemdialog.h"
@@ -121,13 +124,35 @@ void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
     m_editor.reset(
         new RecurrenceEditDialog(m_tracker, m_context.state.trackers(), original, today(), m_list.get()));
     m_editor->setLabelSuggestions(m_context.pages.labels(m_tracker.id));
-    connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this, [this](const Recurrence &rule) {
-        if (const auto saved = save(rule); !saved)
-            m_editor->showError(saved.error());
-        else
-            m_editor->accept();
-    });
+    connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this,
+            [this, original](const Recurrence &rule) {
+                if (const auto saved = save(rule); !saved)
+                    return m_editor->showError(saved.error());
+                if (original)
+                    showFormerValues(*original, rule);
+                m_editor->accept();
+            });
     m_editor->open();
+}
+
+/// Names the entries that the change from \p original to \p edited leaves as they are.
+void RecurrenceController::showFormerValues(const Recurrence &original, const Recurrence &edited)
+{
+    const auto entries = entriesWithFormerValues(m_context.store, original, edited);
+    if (!entries || entries->isEmpty()) // The table reports read errors.
+        return;
+    constexpr qsizetype maxListedEntries = 6;
+    const QLocale locale = m_list->locale();
+    QStringList texts;
+    for (const Entry &entry : entries->mid(0, maxListedEntries))
+        //: A value and a day
+        texts += tr("%1 (%2)").arg(formatValues(m_tracker, entry.fields, locale),
+                                   locale.toString(entry.fields.recordedAt.date(), dateFormat(locale)));
+    if (entries->size() > maxListedEntries)
+        texts += QStringLiteral("…");
+    m_list->message().showSuccess(
+        tr("Entries that you have already added keep their values: %1. To change one, edit it in the list.")
+            .arg(texts.join(QStringLiteral(", "))));
 }
 
 Result<void> RecurrenceController::save(Recurrence rule)

@@ -29,6 +29,7 @@ private:
     void openList();
     bool showRules();
     void openEditor(const std::optional<Recurrence> &original);
+    void showFormerValues(const Recurrence &original, const Recurrence &edited);
     Result<void> save(Recurrence rule);
 
     const ControllerContext &m_context;

@@ -168,6 +168,24 @@ Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &track
     return items;
 }
 
+Result<QList<Entry>> entriesWithFormerValues(const RecordReader &reader, const Recurrence &original,
+                                             const Recurrence &edited)
+{
+    TRY_ASSIGN(const auto records, reader.records(entriesOfRule(edited.id).orderBy(sortKeyField)));
+    QList<Entry> entries;
+    for (const Record &record : records) {
+        const Entry entry = Entry::from(record);
+        const DateRange period = daysOf(entry.fields.occurrence.value_or(Occurrence()));
+        const QDate day = period.isBounded() ? original.next(period.from) : QDate();
+        if (day.isNull())
+            continue;
+        const EntryValues &values = edited.termOn(day).entry.values;
+        if (values != original.termOn(day).entry.values && values != entry.fields.values)
+            entries += entry;
+    }
+    return entries;
+}
+
 Result<QList<RecordId>> recurringDuplicates(const RecordReader &reader, const TrackerMapping &mapping)
 {
     const auto entriesByPeriod = [&reader](const Tracker &tracker,

@@ -41,7 +41,8 @@ RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
       m_message(new InlineMessage)
 {
     setWindowTitle(tr("Recently Deleted"));
-    QLabel *hint = createWrappingLabel(tr("Deleted entries are kept on this device for 30 days."));
+    QLabel *hint = createWrappingLabel(tr("Deleted entries are kept on this device for 30 days. If an entry "
+                                          "is missing, restore it on the device that has deleted it."));
     m_filter->setAccessibleName(tr("Tracker"));
     m_filter->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_filter->setMinimumContentsLength(16);
