@@ -63,6 +63,7 @@ add_library(daybook_application STATIC
   controllers/entries/daycontroller.cpp controllers/entries/daycontroller.h
   controllers/entries/draftcontroller.cpp controllers/entries/draftcontroller.h
   controllers/entries/entrycontroller.cpp controllers/entries/entrycontroller.h
+  controllers/entries/latechangecontroller.cpp controllers/entries/latechangecontroller.h
   controllers/entries/recentlydeletedcontroller.cpp controllers/entries/recentlydeletedcontroller.h
   controllers/entries/undocontroller.cpp controllers/entries/undocontroller.h
   desktop/application.cpp desktop/application.h

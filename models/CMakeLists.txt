@@ -172,7 +172,9 @@ add_library(daybook_entrystore STATIC
   store/entrycursor.cpp store/entrycursor.h
   store/entryqueries.cpp store/entryqueries.h
   store/entrystore.cpp store/entrystore.h
+  store/importclaims.cpp store/importclaims.h
   store/importedcopies.cpp store/importedcopies.h
+  store/latechanges.cpp store/latechanges.h
   store/readingquery.cpp store/readingquery.h
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)

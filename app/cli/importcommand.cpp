@@ -378,11 +378,15 @@ Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &da
     QString text = deletion.arg(formatEntryCount(undone->removed));
     if (undone->reverted > 0)
         text += reversion.arg(formatEntryCount(undone->reverted));
+    if (undone->shared > 0)
+        text += u"Kept, because another device has imported them too: %1.\n"_s.arg(
+            formatEntryCount(undone->shared));
     if (undone->overlapping > 0)
         text += u"Another imported file also contains %1 of them. To get its rows back after\n"
                 u"the undo, import that file again.\n"_s.arg(undone->overlapping);
     return context.console.printResult({{u"removed"_s, undone->removed},
                                         {u"reverted"_s, undone->reverted},
+                                        {u"shared"_s, undone->shared},
                                         {u"overlapping"_s, undone->overlapping}},
                                        text);
 }

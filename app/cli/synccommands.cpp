@@ -6,6 +6,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"
+#include "models/store/latechanges.h"
 #include "sync/internal/text.h"
 
 #include <DaybookSync/DatabaseInternals>
@@ -150,7 +151,19 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     std::ignore = store->shareSystemSettings();
     if (const auto trackers = store->trackers())
         std::ignore = store->storeImpliedSettings(*trackers);
-    const Result<SyncRun> result = runUntilIdle(context, arguments);
+    Result<SyncRun> result = runUntilIdle(context, arguments);
+    if (const auto late = reconcileLateChanges(store->handle()); result && late && !late->isEmpty()) {
+        if (late->restored > 0)
+            context.console.printWarning(
+                u"The undone import keeps %1 that another device has entered too."_s.arg(
+                    formatEntryCount(late->restored)));
+        const ServiceStatus first = result->status;
+        result = runUntilIdle(context, arguments);
+        if (result) {
+            result->status.totalSent += first.totalSent;
+            result->status.totalReceived += first.totalReceived;
+        }
+    }
     context.notifyDataChanged();
     TRY_ASSIGN(SyncRun run, result);
     TRY_ASSIGN(run.queue, store->queueSummary());

@@ -9,6 +9,7 @@
 #include "app/controllers/entries/daycontroller.h"
 #include "app/controllers/entries/draftcontroller.h"
 #include "app/controllers/entries/entrycontroller.h"
+#include "app/controllers/entries/latechangecontroller.h"
 #include "app/controllers/entries/recentlydeletedcontroller.h"
 #include "app/controllers/entries/undocontroller.h"
 #include "app/controllers/fieldcomparisoncontroller.h"
@@ -87,6 +88,7 @@ private:
     EntryController m_entries;
     ConflictController m_conflicts;
     UndoController m_undo;
+    LateChangeController m_lateChanges{m_context};
     RecentlyDeletedController m_recentlyDeleted;
     TrackerController m_trackers;
     DayController m_days;

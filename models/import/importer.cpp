@@ -6,6 +6,7 @@
 #include "models/import/profilestore.h"
 #include "models/import/rowmatcher.h"
 #include "models/store/entrystore.h"
+#include "models/store/importclaims.h"
 
 #include <QBuffer>
 #include <QCryptographicHash>
@@ -223,6 +224,8 @@ private:
         };
         auto nextBatch = prepareBatch(0);
         const Progress progress = stage(share, 1);
+        const bool hasPayments = std::ranges::any_of(matcher.destinations(), &Tracker::spendingField);
+        QSet<RecordId> contained = hasPayments ? matcher.matchedIds() : QSet<RecordId>();
         for (qsizetype i = 0; i < matcher.entryCount() && expectedCount > 0; i += ImportWriter::batchSize) {
             TRY(progress.report({.fraction = double(i) / double(matcher.entryCount())}));
             TRY_ASSIGN(const auto rows, nextBatch.get());
@@ -231,6 +234,8 @@ private:
             const qint64 before = m_report.importedCount();
             countWrittenEntries(changes);
             record(changes);
+            for (const RecordChange &change : hasPayments ? changes : QList<RecordChange>())
+                contained += change.id;
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0) {
                 saveProfiles(plan);
@@ -241,7 +246,23 @@ private:
         m_report.duplicates += expectedCount - m_report.importedCount();
         if (expectedCount == 0 && m_request.isAccepted)
             saveProfiles(plan);
+        TRY(claim(contained));
         std::ignore = progress.report({.fraction = 1});
+        return {};
+    }
+
+    /// Tells the other devices that the file contains the entries among \p ids.
+    Result<void> claim(const QSet<RecordId> &ids)
+    {
+        if (ids.isEmpty() || m_store->account().isLocalOnly())
+            return {};
+        TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, ids.values()));
+        TRY_ASSIGN(const auto claims, claimChanges(*m_store, m_input.fingerprint, entries));
+        if (claims.isEmpty())
+            return {};
+        TRY_ASSIGN(const auto changes, m_writer->saveDefinitions(claims));
+        if (m_report.importedCount() > 0) // Otherwise the window has nothing to undo.
+            record(changes);
         return {};
     }
 
@@ -396,6 +417,7 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
     std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
+    TRY_ASSIGN(const QSet<RecordId> claimed, entriesClaimedElsewhere(*store));
     const auto undoableChanges = [&](const QList<RecordId> &page) -> Result<QList<RecordChange>> {
         TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, page));
         QList<RecordChange> changes;
@@ -429,6 +451,8 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     for (qsizetype i = 0; i < ids.size(); i += ImportWriter::batchSize) {
         TRY(progress.report({result.removed, double(i) / double(ids.size())}));
         TRY_ASSIGN(auto changes, undoableChanges(ids.mid(i, ImportWriter::batchSize)));
+        result.shared +=
+            changes.removeIf([&](const RecordChange &change) { return claimed.contains(change.id); });
         if (request.writeEntries && !changes.isEmpty()) {
             store->recordUndo(MutationKind::BulkInsert, changes);
             // Stale means that an entry has been changed since, and is kept.
@@ -446,6 +470,11 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         }
     }
     if (request.writeEntries) {
+        QList<RecordId> trackerIds;
+        for (const Tracker &tracker : request.options.tracker.isEmpty() ? QList<Tracker>() : named)
+            trackerIds += trackers.originsOf(tracker.id);
+        if (request.options.tracker.isEmpty() || !named.isEmpty())
+            TRY(withdrawClaims(*store, input.fingerprint, trackerIds));
         TRY(hideUnusedFields(*store, digests));
         TRY(store->flush());
     }

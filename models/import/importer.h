@@ -22,6 +22,7 @@ struct UndoneImport
     qint64 removed = 0;
     qint64 reverted = 0;    ///< entries that a row has updated or was paired with
     qint64 overlapping = 0; ///< removed or reverted entries that another imported file contains too
+    qint64 shared = 0;      ///< entries that stay because another device has imported them too
 };
 
 /// Deletes the entries that this device has added from the file of \p request, and reverts the entries that
@@ -29,8 +30,8 @@ struct UndoneImport
 /// Only counts them unless ImportRequest::writeEntries is true.
 /// ImportOptions::tracker restricts them to a tracker.
 ///
-/// Keeps an entry that has been edited, or that another device has uploaded first. Fails with an
-/// importFileError() if this device has no record of the import.
+/// Keeps an entry that has been edited, or that another device has uploaded first or has claimed. Fails with
+/// an importFileError() if this device has no record of the import.
 Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequest &request,
                                 const Progress &progress);
 

@@ -136,6 +136,7 @@ struct TrackerField
     /// The budgets for the spending with one label, by the foldCase() of that label. Each list is sorted like
     /// `targetHistory`, and is not empty. A target without a maximum ends a budget. See setLabelBudget().
     QMap<QString, QList<Target>> labelTargets = {};
+    QString combinedInto = {}; ///< the key of the field that has replaced this hidden field, or empty
 
     /// Returns the name with the display unit, such as `Weight (kg)`.
     QString title() const;

@@ -195,6 +195,7 @@ TrackerMapping TrackerMapping::completed(Random &random) const
         added.goals.clear();
         added.tariffs.clear();
         added.sensors.clear();
+        added.combinedInto = keys.value(from.combinedInto);
         if (source.aggregationOf(from) != target.aggregationOf(from))
             added.aggregation = source.aggregationOf(from);
         mapping.target.addField(added, random);

@@ -61,6 +61,8 @@ TrackerField decodeField(const QString &key, const Fields &object)
                        .canRunBackward = object.get<bool>(u"netMeter"_s),
                        .spendingSign = boundedNumber(object, u"spendingSign"_s, -1, 1),
                        .isIncome = object.get<bool>(u"income"_s)};
+    if (field.isHidden)
+        field.combinedInto = object.get<QString>(u"combinedInto"_s);
     field.setFormat(object.get<QString>(u"format"_s));
     return field;
 }
@@ -72,6 +74,7 @@ Fields encodeDefinition(const TrackerField &field)
             {u"unit"_s, canonicalUnit(field.unit)},
             {u"format"_s, field.format()},
             {u"removed"_s, trueOrAbsent(field.isHidden)},
+            {u"combinedInto"_s, field.isHidden ? field.combinedInto : QString()},
             {u"hadOtherUnit"_s, trueOrAbsent(field.hasHadOtherUnit)},
             {u"kind"_s, kind},
             {u"netMeter"_s, trueOrAbsent(field.canRunBackward)},

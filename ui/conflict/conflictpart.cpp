@@ -21,6 +21,7 @@ Fields objectAt(Fields record, const QStringList &path)
 QList<ConflictPart> definitionParts(const QString &map, const Fields &local, const Fields &remote)
 {
     const QStringList unitProperties{u"unit"_s, u"hadOtherUnit"_s};
+    const QStringList removalProperties{u"removed"_s, u"combinedInto"_s};
     QList<ConflictPart> parts;
     for (const QStringList keys = differingFields(objectAt(local, {map}), objectAt(remote, {map}));
          const QString &key : keys) {
@@ -32,7 +33,11 @@ QList<ConflictPart> definitionParts(const QString &map, const Fields &local, con
         }
         for (const QStringList names = differingFields(localDefinition, remoteDefinition);
              const QString &name : names) {
-            const QStringList properties = unitProperties.contains(name) ? unitProperties : QStringList{name};
+            QStringList properties{name};
+            for (const QStringList &group : {unitProperties, removalProperties}) {
+                if (group.contains(name))
+                    properties = group;
+            }
             parts += ConflictPart{{map, key}, properties};
         }
     }

@@ -422,6 +422,10 @@ Result<Tracker> withCombinedFields(Tracker tracker, const QString &fromKey, cons
     merger.mergeField(*from);
     tracker = merger.result().target;
     tracker.field(fromKey)->isHidden = true;
+    for (TrackerField &field : tracker.fields) {
+        if (field.key == fromKey || field.combinedInto == fromKey)
+            field.combinedInto = toKey;
+    }
     tracker.applyTargetHistories();
     for (CalculatedField &field : tracker.calculatedFields)
         field.formula = withKeys(field.formula, mapping.keys);

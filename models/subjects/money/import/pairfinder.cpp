@@ -2,6 +2,7 @@
 
 #include "models/recurring/dueitems.h"
 #include "models/store/entrystore.h"
+#include "models/store/importclaims.h"
 #include "models/subjects/money/payment.h"
 #include "models/subjects/money/paymentmatcher.h"
 
@@ -84,6 +85,9 @@ Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store)
         if (fields.contains(member))
             ids.insert(EntryFields::from(fields).importedRow, entryId);
     };
+    TRY_ASSIGN(const QSet<RecordId> rows, rowsOfDeletedPairs(store)); // This device may never have had them.
+    for (const RecordId &row : rows)
+        ids.insert(row, {});
     TRY_ASSIGN(const auto deleted, store.deletedRecords(entryCollection().name));
     for (const DeletedRecord &record : deleted) {
         if (record.revision.reason != RevisionReason::BulkInsertUndone)

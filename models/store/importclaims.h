@@ -1,0 +1,29 @@
+#pragma once
+
+#include "models/entry/entry.h"
+
+#include <DaybookSync/RecordChange>
+
+#include <QSet>
+
+// A claim tells other devices which payments an imported file contains. See "Undo" in import.md.
+
+namespace daybook {
+
+class RecordReader;
+class RecordStore;
+
+/// Returns the changes that claim \p entries for the file with \p fingerprint. Omits the entries that this
+/// device has claimed already.
+Result<QList<RecordChange>> claimChanges(const RecordStore &store, const QByteArray &fingerprint,
+                                         const QList<Entry> &entries);
+/// Withdraws the claims of this device for the file with \p fingerprint in the trackers \p trackerIds, or in
+/// all trackers if that list is empty.
+Result<void> withdrawClaims(RecordStore &store, const QByteArray &fingerprint,
+                            const QList<RecordId> &trackerIds);
+
+Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store); ///< by other devices
+/// Returns the rows that any device has paired with an entry that no longer exists.
+Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader);
+
+} // namespace daybook
