@@ -256,6 +256,10 @@ private:
     {
         if (ids.isEmpty() || m_store->account().isLocalOnly())
             return {};
+        // Repeating the import of another device without any effect must not prevent its undo.
+        TRY_ASSIGN(const bool isKnownFile, isFileClaimed(*m_store, m_input.fingerprint));
+        if (isKnownFile && m_report.importedCount() == 0)
+            return {};
         TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, ids.values()));
         TRY_ASSIGN(const auto claims, claimChanges(*m_store, m_input.fingerprint, entries));
         if (claims.isEmpty())
@@ -386,6 +390,17 @@ Result<void> hideUnusedFields(EntryStore &store, const QHash<RecordId, QByteArra
     return {};
 }
 
+/// Applies those \p withdrawals that concern the trackers \p trackerIds, or all if that list is empty.
+Result<void> withdrawClaims(RecordStore &store, QList<RecordChange> withdrawals,
+                            const QList<RecordId> &trackerIds = {})
+{
+    withdrawals.removeIf([&trackerIds](const RecordChange &change) {
+        const auto id = RecordId::fromString(change.before->get<QString>(u"tracker"_s));
+        return !trackerIds.isEmpty() && !trackerIds.contains(id.value_or(RecordId()));
+    });
+    return store.apply(MutationKind::Edit, withdrawals);
+}
+
 } // namespace
 
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
@@ -407,12 +422,13 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
 {
     TRY_ASSIGN(const ImportInput input, ImportInput::open(request));
     TRY_ASSIGN(const auto digests, ImportHistory(database).addedBy(input.fingerprint));
-    if (digests.isEmpty())
+    TRY_ASSIGN(const auto store, EntryStore::open(database));
+    TRY_ASSIGN(const auto withdrawals, withdrawalChanges(*store, input.fingerprint));
+    if (digests.isEmpty() && withdrawals.isEmpty())
         return importFileError(
             Importer::tr("This device has no record of entries from this file. Pass the file "
                          "exactly as it was imported, or delete the entries in the list."));
     TRY_ASSIGN(const auto overlapping, ImportHistory(database).overlappingIds());
-    TRY_ASSIGN(const auto store, EntryStore::open(database));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
@@ -451,8 +467,8 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     for (qsizetype i = 0; i < ids.size(); i += ImportWriter::batchSize) {
         TRY(progress.report({result.removed, double(i) / double(ids.size())}));
         TRY_ASSIGN(auto changes, undoableChanges(ids.mid(i, ImportWriter::batchSize)));
-        result.shared +=
-            changes.removeIf([&](const RecordChange &change) { return claimed.contains(change.id); });
+        result.shared += changes.removeIf(
+            [&](const RecordChange &change) { return !change.before && claimed.contains(change.id); });
         if (request.writeEntries && !changes.isEmpty()) {
             store->recordUndo(MutationKind::BulkInsert, changes);
             // Stale means that an entry has been changed since, and is kept.
@@ -470,11 +486,10 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         }
     }
     if (request.writeEntries) {
-        QList<RecordId> trackerIds;
+        if (request.options.tracker.isEmpty())
+            TRY(withdrawClaims(*store, withdrawals));
         for (const Tracker &tracker : request.options.tracker.isEmpty() ? QList<Tracker>() : named)
-            trackerIds += trackers.originsOf(tracker.id);
-        if (request.options.tracker.isEmpty() || !named.isEmpty())
-            TRY(withdrawClaims(*store, input.fingerprint, trackerIds));
+            TRY(withdrawClaims(*store, withdrawals, trackers.originsOf(tracker.id)));
         TRY(hideUnusedFields(*store, digests));
         TRY(store->flush());
     }

@@ -34,6 +34,11 @@ QList<RecordId> unpackIds(const Record &claim, const QString &name)
 
 QString fileKeyOf(const QByteArray &fingerprint) { return QString::fromLatin1(fingerprint.left(8).toHex()); }
 
+bool isOfFile(const Record &claim, const QByteArray &fingerprint)
+{
+    return claim.fields.get<QString>(u"sensor"_s) == fileKeyOf(fingerprint);
+}
+
 Result<QList<Record>> readClaims(const RecordReader &reader)
 {
     return reader.records(Query(trackerSettingCollection().name)
@@ -98,19 +103,22 @@ Result<QList<RecordChange>> claimChanges(const RecordStore &store, const QByteAr
     return changes;
 }
 
-Result<void> withdrawClaims(RecordStore &store, const QByteArray &fingerprint,
-                            const QList<RecordId> &trackerIds)
+Result<QList<RecordChange>> withdrawalChanges(const RecordStore &store, const QByteArray &fingerprint)
 {
     TRY_ASSIGN(const QList<Record> claims, claimsOf(store, Claimant::ThisDevice));
     QList<RecordChange> changes;
     for (const Record &claim : claims) {
-        const auto trackerId = RecordId::fromString(claim.fields.get<QString>(u"tracker"_s));
-        if (claim.fields.get<QString>(u"sensor"_s) == fileKeyOf(fingerprint) &&
-            (trackerIds.isEmpty() || trackerIds.contains(trackerId.value_or(RecordId()))))
+        if (isOfFile(claim, fingerprint))
             changes.append({claim.id, claim.fields, claim.collection.implicitState(claim.fields),
                             claim.collection.name});
     }
-    return store.apply(MutationKind::Edit, changes);
+    return changes;
+}
+
+Result<bool> isFileClaimed(const RecordReader &reader, const QByteArray &fingerprint)
+{
+    TRY_ASSIGN(const QList<Record> claims, readClaims(reader));
+    return std::ranges::any_of(claims, [&](const Record &claim) { return isOfFile(claim, fingerprint); });
 }
 
 Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store)

@@ -17,12 +17,11 @@ class RecordStore;
 /// device has claimed already.
 Result<QList<RecordChange>> claimChanges(const RecordStore &store, const QByteArray &fingerprint,
                                          const QList<Entry> &entries);
-/// Withdraws the claims of this device for the file with \p fingerprint in the trackers \p trackerIds, or in
-/// all trackers if that list is empty.
-Result<void> withdrawClaims(RecordStore &store, const QByteArray &fingerprint,
-                            const QList<RecordId> &trackerIds);
+/// Returns the changes that withdraw the claims of this device for the file with \p fingerprint.
+Result<QList<RecordChange>> withdrawalChanges(const RecordStore &store, const QByteArray &fingerprint);
 
-Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store); ///< by other devices
+Result<bool> isFileClaimed(const RecordReader &reader, const QByteArray &fingerprint); ///< by any device
+Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store);              ///< by other devices
 /// Returns the rows that any device has paired with an entry that no longer exists.
 Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader);
 

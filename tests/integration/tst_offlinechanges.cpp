@@ -191,6 +191,16 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --undo => Deleted 1 entry
             sync
             AB: list --plain => ^$)x");
+        addRow("a repeated import and an undone one keep nothing", R"x(
+            A: import FOLDER/1.csv --tracker Home --accept
+            sync
+            file part.csv: Date,Payee,Amount|2026-03-10,Baker,-10
+            B: import FOLDER/1.csv --tracker Home => added: 0,
+            B: import FOLDER/part.csv --tracker Home => added: 0,
+            B: import FOLDER/part.csv --undo --tracker Home => Deleted 0 entries
+            B: sync
+            A: sync
+            A: import FOLDER/1.csv --undo => ^Deleted 2 entries.$)x");
         addRow("a row that is imported during the undo", R"x(
             A: import FOLDER/1.csv --tracker Home --accept
             sync
