@@ -810,6 +810,16 @@
     </message>
 </context>
 <context>
+    <name>daybook::LateChangeController</name>
+    <message numerus="yes">
+        <source>The undone import keeps %Ln entry(s) that another device has entered too.</source>
+        <translation>
+            <numerusform>The undone import keeps %Ln entry that another device has entered too.</numerusform>
+            <numerusform>The undone import keeps %Ln entries that another device has entered too.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::PeriodSelector</name>
     <message numerus="yes">
         <source>%Ln Day(s)</source>

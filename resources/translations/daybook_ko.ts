@@ -2656,6 +2656,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>paused until %1</source>
         <translation>%1까지 일시 중지</translation>
     </message>
+    <message>
+        <source>State</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>Archived</source>
+        <translation>보관됨</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>사용 중</translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>
@@ -3947,6 +3959,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>This dose is already recorded (%1). Did you take another one?</source>
         <translation>이 복용은 이미 기록되어 있습니다(%1). 한 번 더 복용했나요?</translation>
+    </message>
+    <message>
+        <source>This recurring entry is already recorded for %1. Is this another one?</source>
+        <translation>이 반복 기록은 %1에 이미 기록되어 있습니다. 별개의 기록입니까?</translation>
+    </message>
+    <message>
+        <source>Another entry for this payment has been deleted. Does the payment count?</source>
+        <translation>이 결제의 다른 기록이 삭제되었습니다. 이 결제를 집계에 포함하시겠습니까?</translation>
     </message>
 </context>
 <context>
@@ -5942,6 +5962,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Budget for “%1”</source>
         <translation>“%1” 예산</translation>
     </message>
+    <message>
+        <source>Imported file</source>
+        <translation>가져온 파일</translation>
+    </message>
 </context>
 <context>
     <name>UtilitySubject</name>
@@ -7922,6 +7946,15 @@ If you have moved the database, quit and put it back in this folder:
         <source>Nothing to do for now</source>
         <translation>지금은 할 일 없음</translation>
     </message>
+    <message>
+        <source>Also due: %1 (%2)</source>
+        <extracomment>A value and a day</extracomment>
+        <translation>함께 예정됨: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Stop Duplicate</source>
+        <translation>중복 중지</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EditRunner</name>
@@ -9468,6 +9501,15 @@ Write above and press Ctrl+Enter.</source>
     </message>
 </context>
 <context>
+    <name>daybook::LateChangeController</name>
+    <message numerus="yes">
+        <source>The undone import keeps %Ln entry(s) that another device has entered too.</source>
+        <translation>
+            <numerusform>가져오기를 실행 취소했지만, 다른 기기에서도 입력한 기록 %Ln개는 유지됩니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::LeaveConfirmation</name>
     <message>
         <source>The entry that you are adding or editing has not been saved.</source>
@@ -9918,10 +9960,6 @@ Last error: %2 %3</source>
         <translation>최근 삭제한 기록</translation>
     </message>
     <message>
-        <source>Deleted entries are kept on this device for 30 days.</source>
-        <translation>삭제된 기록은 이 기기에 30일 동안 보관됩니다.</translation>
-    </message>
-    <message>
         <source>Tracker</source>
         <translation>트래커</translation>
     </message>
@@ -9948,6 +9986,10 @@ Last error: %2 %3</source>
     <message>
         <source>Restoring…</source>
         <translation>복원 중…</translation>
+    </message>
+    <message>
+        <source>Deleted entries are kept on this device for 30 days. If an entry is missing, restore it on the device that has deleted it.</source>
+        <translation>삭제된 기록은 이 기기에 30일 동안 보관됩니다. 목록에 없는 기록은 삭제한 기기에서 복원하세요.</translation>
     </message>
 </context>
 <context>
@@ -10022,6 +10064,19 @@ Last error: %2 %3</source>
     <message>
         <source>A due entry no longer fits “%1” (%2). Choose Edit, or skip it.</source>
         <translation>예정된 기록이 더 이상 “%1”에 맞지 않습니다(%2). 편집을 선택하거나 건너뛰세요.</translation>
+    </message>
+    <message>
+        <source>The duplicate was stopped. The other recurring entry continues.</source>
+        <translation>중복된 반복 기록을 중지했습니다. 다른 반복 기록은 계속됩니다.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <extracomment>A value and a day</extracomment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Entries that you have already added keep their values: %1. To change one, edit it in the list.</source>
+        <translation>이미 추가한 기록은 값이 그대로 유지됩니다: %1. 바꾸려면 목록에서 편집하세요.</translation>
     </message>
 </context>
 <context>
