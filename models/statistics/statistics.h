@@ -150,6 +150,7 @@ struct StatisticsRequest
     /// Counts only the entries with this label, ignoring case. A meter ignores it, and an amount then has no
     /// target.
     std::optional<QString> label = {};
+    bool includesLabelsByMonth = true; ///< for money; that table reads the entries of up to two years
 
     bool operator==(const StatisticsRequest &) const = default;
 };

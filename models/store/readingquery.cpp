@@ -315,8 +315,9 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
         std::optional<ViewReadings> unfiltered; // The doses without the label would count as not recorded.
         if (label && traitsOf(tracker).hasPortions)
             unfiltered.emplace(m_reader, view, m_progress, repetitions);
-        TRY(subjectOf(computed.tracker)
-                .addStatistics(computed, (unfiltered ? *unfiltered : readings).source()));
+        if (request.includesLabelsByMonth || !traitsOf(computed.tracker).hasPayments)
+            TRY(subjectOf(computed.tracker)
+                    .addStatistics(computed, (unfiltered ? *unfiltered : readings).source()));
         addIncomeOmissions(computed);
         computed.label = label;
         if (isCalculated && !Calculator(tracker, fieldKey).problem().isEmpty())

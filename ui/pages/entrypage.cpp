@@ -246,7 +246,11 @@ void EntryPage::connectActions()
     connect(m_actions.today, &QAction::triggered, m_periodSelector, &PeriodSelector::showToday);
     connect(m_actions.goToMonth, &QAction::triggered, m_periodSelector, &PeriodSelector::showMonthMenu);
     connect(m_actions.chart, &QAction::triggered, this, &EntryPage::setChartShown);
-    connect(m_actions.labelsByMonth, &QAction::toggled, this, &EntryPage::updateSections);
+    connect(m_actions.labelsByMonth, &QAction::toggled, this, [this](bool isShown) {
+        updateSections();
+        if (isShown)
+            requestStatistics();
+    });
     connect(m_actions.syncDetails, &QAction::toggled, this, [this](bool visible) {
         m_actions.labelsByMonth->setChecked(false);
         m_browser->setDetailsVisible(visible);
@@ -532,10 +536,19 @@ void EntryPage::applyPeriod()
         action->setEnabled(period().range.isBounded());
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);
     updateHeader();
+    requestStatistics();
+}
+
+void EntryPage::requestStatistics()
+{
     std::optional<StatisticsRequest> request;
     if (m_tracker)
-        request = StatisticsRequest{
-            m_tracker->id, period(), {}, m_fieldBox->currentData().toString(), labelFilter()};
+        request = StatisticsRequest{m_tracker->id,
+                                    period(),
+                                    {},
+                                    m_fieldBox->currentData().toString(),
+                                    labelFilter(),
+                                    m_actions.labelsByMonth->isChecked()};
     Q_EMIT statisticsRequested(request);
 }
 

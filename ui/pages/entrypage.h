@@ -99,6 +99,7 @@ private:
     void setLabelFilter(const std::optional<QString> &label);
     void applyCalendar();
     void applyPeriod();
+    void requestStatistics();
     void updateHeader();
     void updateSections();
     void setChartShown(bool shown);
