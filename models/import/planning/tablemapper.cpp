@@ -366,7 +366,8 @@ void TableMapper::reviewSavedSigns()
     constexpr qint64 minConclusiveRows = 3;
     const ColumnSummary &amount = m_columns[columns.first().first];
     const int majority = amount.negatives * 2 > amount.numbers ? -1 : 1;
-    if (majority * m_profile.spendingSign < 0 && amount.numbers >= minConclusiveRows) {
+    const bool isTie = amount.negatives * 2 == amount.numbers; // A card has repayments and refunds.
+    if (majority * m_profile.spendingSign < 0 && !isTie && amount.numbers >= minConclusiveRows) {
         m_profile.spendingSign = 0;
         m_profile.invertsSigns.reset();
         m_result.hasDoubtfulSigns = true;
