@@ -1,7 +1,7 @@
 #include "models/store/entryqueries.h"
 
 #include "models/query/entryfilter.h"
-#include "models/subjects/money/payment.h"
+#include "models/subjects/money/counterparty.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 
@@ -64,7 +64,7 @@ Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const 
     const Query unlabeled =
         EntryFilter{.trackerId = payment.trackerId}.toQuery().where(u"label"_s, Query::Equal, QString());
     TRY_ASSIGN(auto rows, reader.cursor(unlabeled));
-    const QString key = payeeKey(payment);
+    const QString key = counterpartyOf(payment).key();
     QList<RecordId> ids;
     for (;;) {
         TRY(progress.check());
@@ -73,7 +73,7 @@ Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const 
             return ids;
         TRY_ASSIGN(const Record record, rows.record());
         if (const EntryFields other = EntryFields::from(record.fields);
-            other.parts.isEmpty() && payeeKey(other) == key)
+            other.parts.isEmpty() && counterpartyOf(other).key() == key)
             ids += record.id;
     }
 }
