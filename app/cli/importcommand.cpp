@@ -40,7 +40,10 @@ constexpr std::array<const char *, 3> settingOptions[] = {
     {"table", "NAME", "Import only the named tables"},
     {"dates", "ORDER", "day-first, month-first or year-first"},
     {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
-    {"pairs", "ACTION", "For known payments: confirm or keep-both"}};
+    {"pairs", "ACTION", "For known payments: confirm or keep-both"},
+    {"transfers", "ACTION", "For both sides: confirm or keep-payments"},
+    {"row", "ROW=ACTION", "transfer, payment, skip or keep; see --dry-run"},
+    {"label", "ROW=TEXT", "Label a row and the others of its payee"}};
 
 /// Returns the option and its value for the arguments of ImportOptions::set().
 std::pair<QString, QString> optionFor(const QString &name, const QString &value)
@@ -93,6 +96,7 @@ QString describeReason(SkippedRow::Reason reason)
     case NoValues: return u"no values"_s;
     case FailedPayment: return u"failed, canceled or pending payment"_s;
     case Filtered: return u"excluded by the profile"_s;
+    case LeftOut: return u"left out"_s;
     case Existing: return u"already exists"_s;
     case Different: return u"differs from the stored entry, not applied"_s;
     case Deleted: return u"deleted after an earlier import"_s;
@@ -205,6 +209,49 @@ QJsonArray describePairs(const QList<ImportPair> &pairs, QString &text)
     return list;
 }
 
+QJsonArray describeTransfers(const QList<ImportPair> &transfers, QString &text)
+{
+    QJsonArray list;
+    for (const ImportPair &pair : transfers) {
+        list += QJsonObject{{u"number"_s, pair.number},         {u"line"_s, pair.line},
+                            {u"row"_s, pair.rowText},           {u"entry"_s, pair.entryText},
+                            {u"otherSide"_s, pair.isOtherSide}, {u"rejected"_s, pair.isRejected}};
+        QString line = u"transfer %1: row '%2'"_s.arg(QString::number(pair.number), pair.rowText);
+        if (!pair.entryText.isEmpty())
+            line += (pair.isOtherSide ? u" and its other side '%1'"_s : u" like '%1'"_s).arg(pair.entryText);
+        if (pair.isRejected)
+            line += "; rejected"_L1;
+        text += toSingleLine(line) + u'\n';
+    }
+    return list;
+}
+
+/// Lists the rows that `--row` and `--label` can name. \p text receives only the payments.
+QJsonArray describePreview(const ImportReport &report, QString &text)
+{
+    QHash<RecordId, Tracker> trackers;
+    for (const ImportSeries &series : report.series)
+        trackers.insert(series.tracker.id, series.tracker);
+    QJsonArray list;
+    for (qsizetype i = 0; i < report.previewRows.size(); ++i) {
+        const PreviewRow &row = report.previewRows[i];
+        const EntryFields &entry = report.preview[i];
+        const Tracker &tracker = trackers[entry.trackerId];
+        const bool isTransfer = entry.value(transferKey).has_value();
+        QStringList details{entrySummary(tracker, entry)};
+        list += QJsonObject{{u"number"_s, row.number},   {u"line"_s, row.line},
+                            {u"row"_s, details.first()}, {u"label"_s, entry.label},
+                            {u"transfer"_s, isTransfer}, {u"leftOut"_s, row.isLeftOut}};
+        if (!entry.label.isEmpty())
+            details += u"label '%1'"_s.arg(entry.label);
+        if (isTransfer || row.isLeftOut)
+            details += row.isLeftOut ? u"left out"_s : u"transfer"_s;
+        if (tracker.spendingField())
+            text += u"row %1: "_s.arg(row.number) + toSingleLine(details.join("; "_L1)) + u'\n';
+    }
+    return list;
+}
+
 /// Describes \p rows. \p text receives up to \p limit rows of each reason.
 QJsonArray describeRows(const QList<SkippedRow> &rows, qsizetype limit, QString &text)
 {
@@ -250,6 +297,8 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
             u"Skipped %1 that you have deleted. To import deleted entries again, add --set again=deleted."_s
                 .arg(formatEntryCount(report.deleted));
 
+    if (std::ranges::any_of(report.previewRows, &PreviewRow::isLeftOut))
+        notices += u"Later files skip the rows that are left out too. To import one, add --row ROW=keep."_s;
     if (report.labeled > 0)
         notices += u"Entries that get the label that their payee had last time: %1."_s.arg(report.labeled);
 
@@ -260,7 +309,9 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     if (report.restoredTrackers > 0)
         text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
     const QJsonArray series = describeSeries(report, text);
+    const QJsonArray rows = request.writeEntries ? QJsonArray() : describePreview(report, text);
     const QJsonArray pairs = describePairs(report.pairs, text);
+    const QJsonArray transfers = describeTransfers(report.transfers, text);
     const QJsonArray skippedRows = describeRows(report.skippedRows, maxPrintedSkippedRows, text);
     for (const QString &notice : std::as_const(notices))
         text += u"notice: %1\n"_s.arg(toSingleLine(notice));
@@ -286,7 +337,9 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                          {u"badRows"_s, invalidRows},
                          {u"skippedRows"_s, skippedRows},
                          {u"series"_s, series},
+                         {u"rows"_s, rows},
                          {u"pairs"_s, pairs},
+                         {u"transfers"_s, transfers},
                          {u"columns"_s, columns},
                          {u"notices"_s, QJsonArray::fromStringList(notices)},
                          {u"format"_s, options}},
@@ -313,14 +366,23 @@ Error askQuestion(Console &console, const ImportReport &report)
         options += u"name another encoding"_s;
     else if (question.topic == ImportQuestion::Topic::Pairs)
         options += u"--pairs confirm with --set unpair=N for each wrong pair"_s;
+    else if (question.topic == ImportQuestion::Topic::Transfers)
+        options += u"--transfers confirm with --set separate=N for each wrong one"_s;
     else if (question.topic == ImportQuestion::Topic::Field)
         options += u"--field NAME=%1 for another field or column"_s.arg(column);
     QString text = u"Columns:\n"_s;
     const QJsonArray columns = describeColumns(report, text);
+    const QJsonArray rows = report.isWriteRequested ? QJsonArray() : describePreview(report, text);
     const QJsonArray pairs = describePairs(report.pairs, text);
+    const QJsonArray transfers = describeTransfers(report.transfers, text);
     if (console.isJson())
-        console.printResult(
-            {{u"added"_s, 0}, {u"columns"_s, columns}, {u"pairs"_s, pairs}, {u"answers"_s, answers}}, {});
+        console.printResult({{u"added"_s, 0},
+                             {u"columns"_s, columns},
+                             {u"rows"_s, rows},
+                             {u"pairs"_s, pairs},
+                             {u"transfers"_s, transfers},
+                             {u"answers"_s, answers}},
+                            {});
     else if (!columns.isEmpty())
         console.printDiagnostic(text);
     return {ErrorKind::InvalidArgument,

@@ -88,8 +88,8 @@ Result<CheckedEntry> checkEntry(EntryFields draft, const Tracker &tracker, const
     if (isEdit && draft.values == before.values && draft.replacedReadings == before.replacedReadings &&
         draft.recordedAt == before.recordedAt)
         return checked;
-    if (original) // The user has confirmed other values.
-        checked.m_fields.isConfirmed = false;
+    if (original) // The user has confirmed other values. A corrected transfer is marked as in withPayment().
+        checked.m_fields.isConfirmed = before.value(transferKey) && !draft.value(transferKey);
     checked.m_question = subjectOf(tracker).findQuestion(tracker, draft, adjacent, !original);
     if (!checked.m_question)
         checked.m_question = findUnusualValue(tracker, draft, adjacent);

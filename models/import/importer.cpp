@@ -7,6 +7,7 @@
 #include "models/import/rowmatcher.h"
 #include "models/store/entrystore.h"
 #include "models/store/importclaims.h"
+#include "models/subjects/money/import/knownsigns.h"
 
 #include <QBuffer>
 #include <QCryptographicHash>
@@ -198,6 +199,10 @@ private:
             const auto counts = m_store->unitCounts(trackerId, fieldKey);
             return counts ? counts->keys() : QStringList();
         };
+        m_context.hasKnownSigns = [this](const Table &table, const ImportProfile &profile,
+                                         const ColumnRule &rule) {
+            return hasKnownSigns(*m_store, m_context.trackers.forId(rule.trackerId), table, profile, rule);
+        };
         ImportPlan plan(m_request.options, m_context, m_report);
         TRY(plan.build(stage(share * endOfReading, share * endOfPlanning)));
         if (m_report.question)
@@ -216,6 +221,8 @@ private:
         // A failure only keeps undoImport() from mentioning this file.
         std::ignore = m_history.recordOverlap(m_input.fingerprint, matcher.matchedIds());
         const qint64 expectedCount = std::exchange(m_report.added, 0) + std::exchange(m_report.changed, 0);
+        if (!matcher.newlyLeftOut().isEmpty())
+            TRY(saveLeftOutRows(*m_store, matcher.newlyLeftOut()));
         m_writer->setDestinations(matcher.destinations());
         // Another thread checks and encodes each batch while this thread stores the previous one.
         const auto prepareBatch = [&matcher](qsizetype first) {
@@ -372,6 +379,26 @@ Result<RecordChange> pairingOf(const EntryStore &store, const Record &record)
     return RecordChange{record.id, Fields(paired).set(member, {}), paired, entryCollection().name};
 }
 
+/// Restores the entries that the import with \p digests has combined with those that \p undone has unpaired.
+Result<void> restoreTypedParts(EntryStore &store, const QList<RecordChange> &undone,
+                               const QHash<RecordId, QByteArray> &digests)
+{
+    QSet<QByteArray> unpaired;
+    for (const RecordChange &change : undone) {
+        // If the amount is still that of the whole payment, its parts would count twice.
+        if (change.before && change.after &&
+            change.before->value(u"values"_s) != change.after->value(u"values"_s))
+            unpaired += ImportHistory::partDigestOf(EntryFields::from(*change.before).importedRow);
+    }
+    for (auto part = digests.cbegin(); part != digests.cend() && !unpaired.isEmpty(); ++part) {
+        // Stale means that the user has restored the entry already.
+        const auto restored = unpaired.contains(*part) ? store.restoreEntries({part.key()}) : Result<void>();
+        if (!restored && restored.error().kind != ErrorKind::Stale)
+            return restored;
+    }
+    return {};
+}
+
 /// Hides the fields that the import with \p digests has added to a tracker, unless an entry uses them.
 Result<void> hideUnusedFields(EntryStore &store, const QHash<RecordId, QByteArray> &digests)
 {
@@ -475,6 +502,7 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
             if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
                 return undone.error();
             changes = store->takeUndoHistory().next(UndoHistory::Direction::Redo);
+            TRY(restoreTypedParts(*store, changes, digests));
         }
         for (const RecordChange &change : std::as_const(changes)) {
             if (change.before && change.after)

@@ -60,15 +60,19 @@ ImportHistory::ImportHistory(const DatabaseHandle &database)
 Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const
 {
     QByteArray records;
+    RecordId pairedRow;
     for (const RecordChange &change : changes) {
-        if (!change.after || change.collection != entryCollection().name)
+        if (change.collection != entryCollection().name)
             continue;
         const QByteArray prefix = fingerprint.first(hashSize) + change.id.uuid().toRfc4122();
-        if (!change.before)
+        if (change.before && change.after)
+            pairedRow = EntryFields::from(*change.after).importedRow;
+        if (!change.after)
+            records += prefix + partDigestOf(pairedRow);
+        else if (!change.before)
             records += prefix + digestOf(*change.after);
-        else if (const RecordId row = EntryFields::from(*change.after).importedRow;
-                 !row.isNull() && EntryFields::from(*change.before).importedRow.isNull())
-            records += prefix + digestOf(row);
+        else if (!pairedRow.isNull() && EntryFields::from(*change.before).importedRow.isNull())
+            records += prefix + digestOf(pairedRow);
         else
             records += prefix + updateDigestOf(*change.after);
     }
@@ -145,6 +149,11 @@ QByteArray ImportHistory::digestOf(const RecordId &id)
 QByteArray ImportHistory::updateDigestOf(const Fields &fields)
 {
     return QCryptographicHash::hash("update" + encodeFields(fields), QCryptographicHash::Md5).first(hashSize);
+}
+
+QByteArray ImportHistory::partDigestOf(const RecordId &row)
+{
+    return digestOf(RecordId(QUuid::createUuidV5(row.uuid(), u"part"_s)));
 }
 
 RecordId ImportHistory::idOfField(const RecordId &trackerId, const QString &key)

@@ -26,11 +26,13 @@ public:
     Result<QSet<RecordId>> overlappingIds() const;
     /// Returns a digest for each entry and field that the file with \p fingerprint has written. An added
     /// entry has the digestOf() its fields, an updated entry has their updateDigestOf(), and a paired entry
-    /// has the digestOf() its EntryFields::importedRow.
+    /// has the digestOf() its EntryFields::importedRow. A deleted part of that entry has the partDigestOf()
+    /// the same id.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;
     static QByteArray digestOf(const Fields &fields);
     static QByteArray digestOf(const RecordId &id);
     static QByteArray updateDigestOf(const Fields &fields);
+    static QByteArray partDigestOf(const RecordId &row);
     static RecordId idOfField(const RecordId &trackerId, const QString &key);
 
     /// Appends the journal of Daybook 2.0 at \p path, if it exists. \p digests maps the digestOf() old fields

@@ -100,11 +100,14 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
         return QList<RecordChange>();
     QList<RecordChange> updates;
     QList<NewRecord> additions;
+    QList<NewRecord> sharedEntries;
     for (const CheckedRow &row : rows) {
         if (m_destinations.contains(row.trackerId()))
             updates += trackerChanges(m_destinations.take(row.trackerId()));
         if (const RecordChange &change = row.change(); change.before)
             updates += change;
+        else if (row.isTransfer())
+            sharedEntries.append({change.id, *change.after});
         else
             additions.append({change.id, *change.after});
     }
@@ -112,6 +115,11 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
         if (!updates.isEmpty())
             TRY(m_store->apply(MutationKind::BulkInsert, updates));
         TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
+        // Adopting the entry of another device would count a transfer as a payment.
+        if (!sharedEntries.isEmpty())
+            TRY(m_store->insert(entryCollection().name, sharedEntries,
+                                {.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                 .ifOnServer = InsertPolicy::IfOnServer::Share}));
         return {};
     }));
     return takeChanges();

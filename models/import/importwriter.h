@@ -34,18 +34,27 @@ public:
     /// \p id is null if the entry needs a new id. \p stored is the merge base of an update.
     CheckedRow(const RecordId &id, const CheckedEntry &entry, const std::optional<Fields> &stored = {})
         : m_trackerId(entry.fields().trackerId),
-          m_change{id, stored, Fields(entry.fields()), entryCollection().name}
+          m_change{id, stored, Fields(entry.fields()), entryCollection().name},
+          m_isTransfer(entry.fields().values.contains(transferKey))
     {
         if (stored)
             m_change.after = entryCollection().withUnknownFields(*m_change.after, *stored);
     }
 
+    /// Deletes \p part, which the preceding row has combined with other entries.
+    explicit CheckedRow(const Record &part)
+        : m_change{part.id, part.fields, std::nullopt, entryCollection().name}
+    {
+    }
+
     const RecordId &trackerId() const { return m_trackerId; }
     const RecordChange &change() const { return m_change; }
+    bool isTransfer() const { return m_isTransfer; }
 
 private:
     RecordId m_trackerId;
     RecordChange m_change;
+    bool m_isTransfer = false;
 };
 
 /// Returns the states of \p ids like RecordStore::idStates(), but Unused if this device has undone their

@@ -11,6 +11,12 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
+namespace {
+
+constexpr QLatin1StringView leftOutSignature("left-out");
+
+} // namespace
+
 Result<QList<ImportProfile>> shippedProfiles()
 {
     const auto translated = [](const QString &name) {
@@ -35,7 +41,9 @@ Result<QList<ImportProfile>> shippedProfiles()
 
 Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store)
 {
-    TRY_ASSIGN(const auto records, store.records(profileCollection().name));
+    TRY_ASSIGN(const auto records,
+               store.records(Query(profileCollection().name)
+                                 .where(u"signature"_s, Query::NotEqual, QString(leftOutSignature))));
     QList<ConfirmedProfile> confirmed;
     for (const Record &record : records) {
         const auto profiles = parseProfiles(record.fields.get<QString>(u"profile"_s).toUtf8());
@@ -72,6 +80,34 @@ Result<void> saveProfile(RecordStore &store, const ConfirmedProfile &confirmed)
                           {u"variant"_s, confirmed.variant},
                           {u"trackers"_s, trackers},
                           {u"profile"_s, QString::fromUtf8(encodeProfiles({confirmed.profile}))}}));
+        return {};
+    });
+}
+
+Result<LeftOutRows> leftOutRows(const RecordStore &store)
+{
+    TRY_ASSIGN(
+        const auto records,
+        store.records(
+            Query(profileCollection().name).where(u"signature"_s, Query::Equal, QString(leftOutSignature))));
+    LeftOutRows rows;
+    for (const Record &record : records) {
+        const auto row = RecordId::fromString(record.fields.get<QString>(u"variant"_s));
+        const auto tracker = RecordId::fromString(record.fields.get<QString>(u"trackers"_s));
+        if (row && tracker)
+            rows.insert(*row, *tracker);
+    }
+    return rows;
+}
+
+Result<void> saveLeftOutRows(RecordStore &store, const LeftOutRows &rows)
+{
+    return store.transaction([&]() -> Result<void> {
+        for (auto row = rows.cbegin(); row != rows.cend(); ++row)
+            TRY(store.create(profileCollection().name, {{u"signature"_s, QString(leftOutSignature)},
+                                                        {u"variant"_s, row.key().toString()},
+                                                        {u"trackers"_s, row->toString()},
+                                                        {u"profile"_s, u"[]"_s}}));
         return {};
     });
 }

@@ -15,4 +15,11 @@ Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store);
 /// edited, so the profiles of two devices cannot conflict.
 Result<void> saveProfile(RecordStore &store, const ConfirmedProfile &confirmed);
 
+/// The ids of the trackers from which the user has left out a row, by the rowId() of that row.
+using LeftOutRows = QMultiHash<RecordId, RecordId>;
+
+Result<LeftOutRows> leftOutRows(const RecordStore &store);
+/// Adds \p rows to profileCollection(), as records that are no valid profiles. Daybook 3.0 ignores them.
+Result<void> saveLeftOutRows(RecordStore &store, const LeftOutRows &rows);
+
 } // namespace daybook

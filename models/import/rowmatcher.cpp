@@ -4,10 +4,11 @@
 #include "models/entry/importedid.h"
 #include "models/import/rowidentity.h"
 #include "models/import/version1ids.h"
+#include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/subjects/journal/notelimit.h"
-#include "models/subjects/money/import/incomeclassifier.h"
 #include "models/subjects/money/import/pairfinder.h"
+#include "models/subjects/money/import/paymentreview.h"
 #include "models/subjects/money/paymentmatcher.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
@@ -46,13 +47,14 @@ bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b
     return first && second && first->toString() == second->toString();
 }
 
-/// Returns \p row as income if it is money received and \p entry is income. A statement does not show the
-/// difference.
+/// Returns \p row as a transfer or as income if \p entry is one. A statement does not show the difference.
 EntryFields countedLike(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
 {
     const auto kindOf = [&tracker](const EntryFields &fields) {
         return paymentOf(tracker, fields).value_or(Payment()).kind;
     };
+    if (entry.value(transferKey))
+        return withPaymentKind(tracker, row, PaymentKind::Transfer);
     if (kindOf(entry) == PaymentKind::Income && kindOf(row) == PaymentKind::Refund)
         return withPaymentKind(tracker, row, PaymentKind::Income);
     return row;
@@ -107,21 +109,13 @@ EntryFields updatedEntry(const Tracker &tracker, const EntryFields &stored, cons
         const bool keepsTime = !row.recordedAt.time() && row.recordedAt.date() == stored.recordedAt.date();
         entry.recordedAt = keepsTime ? stored.recordedAt : row.recordedAt;
     }
+    if (!stored.parts.isEmpty())
+        entry.label = stored.label;
     entry.values = stored.values;
     entry.values.insert(countedLike(tracker, row, stored).values);
     entry.replacedReadings = stored.replacedReadings;
     entry.replacedReadings.insert(row.replacedReadings);
     return entry;
-}
-
-QString entrySummary(const Tracker &tracker, const EntryFields &entry)
-{
-    constexpr qsizetype maxTextLength = 40;
-    const QString &text = entry.note.isEmpty() ? entry.label : entry.note;
-    return QStringList{QLocale().toString(entry.recordedAt.date(), QLocale::ShortFormat),
-                       formatValues(tracker, entry), text.simplified().left(maxTextLength)}
-        .join(u' ')
-        .trimmed();
 }
 
 /// Returns some entries of all trackers that have the time of \p row, with any UTC offset.
@@ -181,6 +175,7 @@ Result<void> RowMatcher::match(const Progress &progress)
     if (m_request.skipDuplicates && !m_request.restoresDeleted)
         TRY(matchDeletedVersion1Rows(progress));
     rejectInvalidValues();
+    TRY(leaveOutRows());
     QList<RecordId> trackerIds;
     for (const ImportSeries &series : std::as_const(m_report.series)) {
         if (!trackerIds.contains(series.tracker.id))
@@ -224,8 +219,9 @@ Result<void> RowMatcher::match(const Progress &progress)
               {tr("Keep Both"), u"similar"_s, u"keep-both"_s},
               {tr("Skip These Rows"), u"similar"_s, u"skip"_s}}});
     for (const qint64 number : m_plan.options().rejectedPairs) {
+        const Outcome outcome = m_outcomes.value(number - 1, Outcome::New);
         if (std::ranges::count(m_report.pairs, number, &ImportPair::number) == 0 &&
-            m_outcomes.value(number - 1, Outcome::New) != Outcome::Existing)
+            outcome != Outcome::Existing && outcome != Outcome::LeftOut)
             return importFileError(
                 tr("The file has no pair %1. Preview the import to see the pairs.").arg(number));
     }
@@ -236,8 +232,14 @@ Result<void> RowMatcher::match(const Progress &progress)
                           .arg(m_report.pairs.size()),
                       {{tr("Confirm Pairs"), u"pairs"_s, u"confirm"_s},
                        {tr("Keep Both"), u"pairs"_s, u"keep-both"_s}}});
-    for (const RecordId &id : std::as_const(trackerIds))
+    for (const RecordId &id : std::as_const(trackerIds)) {
+        constexpr int maxLabels = 100;
+        TRY_ASSIGN(const QStringList labels, recentLabels(m_store, id, maxLabels));
+        m_report.labels += labels;
         TRY(examinePayments(id));
+    }
+    if (!m_uncounted.isEmpty())
+        m_plan.excludeFromEffects(m_uncounted);
     count();
     return {};
 }
@@ -246,17 +248,17 @@ Result<QList<CheckedRow>> RowMatcher::checkedRows(qsizetype first, qsizetype las
 {
     QList<CheckedRow> rows;
     for (qsizetype i = first; i < last; ++i) {
-        if (m_outcomes[i] != Outcome::New && m_outcomes[i] != Outcome::Updated)
-            continue;
         const Tracker &tracker = *m_destinations.constFind(rowAt(i).destination().trackerId);
-        if (const auto updated = m_updated.constFind(i); updated != m_updated.cend()) {
+        if (m_outcomes[i] == Outcome::Updated) {
+            const auto updated = m_updated.constFind(i);
             TRY_ASSIGN(const CheckedEntry checked,
                        checkEntry(labeledDraftAt(i), tracker, {}, updated->entry));
             rows.emplaceBack(updated->id, checked, updated->stored);
-        } else {
+        } else if (m_outcomes[i] == Outcome::New) {
             TRY_ASSIGN(const CheckedEntry checked, checkEntry(labeledDraftAt(i), tracker));
             rows.emplaceBack(m_ids[i], checked);
         }
+        rows += m_sideEffects.values(i);
     }
     return rows;
 }
@@ -276,12 +278,14 @@ EntryFields RowMatcher::draftAt(qsizetype index) const
     return m_plan.draftOf(*row.part, *row.entry, row.content());
 }
 
-/// Returns draftAt() with the label of its payee, unless it has a label.
+/// Returns draftAt() with the label that the user has chosen, or else its own, or else that of its payee.
 EntryFields RowMatcher::labeledDraftAt(qsizetype index) const
 {
     EntryFields draft = draftAt(index);
     const auto labels = m_labels.constFind(draft.trackerId);
-    if (labels != m_labels.cend() && draft.label.isEmpty())
+    if (const auto chosen = m_plan.options().rows.value(index + 1).label)
+        draft.label = *chosen;
+    else if (labels != m_labels.cend() && draft.label.isEmpty())
         draft.label = labels->labelFor(draft);
     return draft;
 }
@@ -543,30 +547,35 @@ Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
     QList<qsizetype> rows = newRowsOf(trackerId);
     if (rows.isEmpty())
         return {};
-    QMap<qsizetype, Entry> partners;
-    const auto pairWith = [&](QList<Entry> entries, const auto &match) {
+    QMap<qsizetype, ExpectedPayment> partners;
+    const auto unmatched = [this](QList<Entry> entries) {
         entries.removeIf([this](const Entry &entry) { return m_matchedIds.contains(entry.id); });
-        if (entries.isEmpty())
-            return;
-        for (const QList<PaymentPair> pairs = match(tracker, entries, entriesOf(rows));
-             const PaymentPair &pair : pairs)
-            partners.insert(rows.at(pair.actual), entries.at(pair.expected));
-        rows.removeIf([&partners](qsizetype i) { return partners.contains(i); });
+        return entries;
     };
     const auto dateAt = [this](qsizetype i) { return rowAt(i).entry->recordedAt().date(); };
     const auto [first, last] = std::ranges::minmax(rows, {}, dateAt);
     TRY_ASSIGN(const QList<Entry> expected,
                expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
-    pairWith(m_repeatedImports.values(), matchImportedPayments);
-    pairWith(expected, matchPayments);
+    if (const QList<Entry> imported = unmatched(m_repeatedImports.values()); !imported.isEmpty()) {
+        for (const auto pairs = matchImportedPayments(tracker, imported, entriesOf(rows));
+             const PaymentPair &pair : pairs)
+            partners.insert(rows.at(pair.actual), {imported.at(pair.expected)});
+        rows.removeIf([&partners](qsizetype i) { return partners.contains(i); });
+    }
+    if (const QList<Entry> typed = unmatched(expected); !typed.isEmpty()) {
+        for (const auto pairs = matchWholePayments(tracker, typed, entriesOf(rows));
+             const auto &[row, payment] : pairs.asKeyValueRange())
+            partners.insert(rows.at(row), payment);
+    }
     for (const auto &[index, other] : std::as_const(partners).asKeyValueRange())
         TRY(addPair(index, other));
     return {};
 }
 
-/// Lists the row \p index with \p other, and applies that pair unless the user has rejected it.
-Result<void> RowMatcher::addPair(qsizetype index, const Entry &other)
+/// Lists the row \p index with \p payment, and applies that pair unless the user has rejected it.
+Result<void> RowMatcher::addPair(qsizetype index, const ExpectedPayment &payment)
 {
+    const Entry &other = payment.entry;
     const Entry row{m_ids[index], draftAt(index)};
     const Tracker &tracker = m_plan.tracker(row.fields.trackerId);
     const ImportOptions &options = m_plan.options();
@@ -575,6 +584,8 @@ Result<void> RowMatcher::addPair(qsizetype index, const Entry &other)
     m_report.pairs.append({index + 1, rowAt(index).content().row.line,
                            entrySummary(tracker, countedLike(tracker, row.fields, other.fields)),
                            entrySummary(tracker, other.fields), isDueItem, isRejected});
+    if (QString &text = m_report.pairs.last().entryText; !payment.otherParts.isEmpty())
+        text = tr("%2, combined from %L1 entries").arg(payment.otherParts.size() + 1).arg(text);
     if (isRejected) { // The window must not ask about this pair again.
         m_drafts.insert(index, row.fields)->isConfirmed = true;
     } else if (isDueItem) {
@@ -586,7 +597,10 @@ Result<void> RowMatcher::addPair(qsizetype index, const Entry &other)
         const Candidate typed{record.id, record.fields};
         m_outcomes[index] = Outcome::Updated;
         m_updated.insert(index, typed);
-        m_drafts.insert(index, pairedWithRow(tracker, typed.entry, row));
+        m_drafts.insert(
+            index, pairedWithRow(tracker, payment.otherParts.isEmpty() ? typed.entry : other.fields, row));
+        for (const Entry &part : payment.otherParts)
+            m_sideEffects.insert(index, CheckedRow(part.toRecord()));
     }
     return {};
 }
@@ -802,61 +816,89 @@ void RowMatcher::rejectInvalidValues()
     }
 }
 
+/// Marks the new rows that the user leaves out now or has left out before.
+Result<void> RowMatcher::leaveOutRows()
+{
+    const QMap<qint64, RowChoice> &choices = m_plan.options().rows;
+    for (const auto &[number, choice] : choices.asKeyValueRange()) {
+        if (number > entryCount())
+            return importFileError(
+                tr("The file has no row %1. Preview the import to see the rows.").arg(number));
+        const EntryFields draft = draftAt(number - 1);
+        if (choice.isTransfer && !paymentOf(m_plan.tracker(draft.trackerId), draft))
+            return importFileError(tr("Row %1 is not a payment, so it cannot be a transfer.").arg(number));
+    }
+    TRY_ASSIGN(const LeftOutRows earlier, leftOutRows(m_store));
+    for (qsizetype i = 0; i < entryCount() && !(earlier.isEmpty() && choices.isEmpty()); ++i) {
+        const RecordId &trackerId = rowAt(i).destination().trackerId;
+        const RecordId id = IdScope(trackerId).apply(m_ids[i]);
+        const bool wasLeftOut = std::ranges::any_of(earlier.values(id), [&](const RecordId &other) {
+            return other == trackerId || m_trackers.originsOf(trackerId).contains(other);
+        });
+        const bool isLeftOut = choices.contains(i + 1) ? choices[i + 1].isLeftOut == true : wasLeftOut;
+        if (!isLeftOut || (m_outcomes[i] != Outcome::New && m_outcomes[i] != Outcome::Updated))
+            continue;
+        if (!wasLeftOut && !m_ids[i].isNull())
+            m_newlyLeftOut.insert(id, trackerId);
+        m_outcomes[i] = Outcome::LeftOut;
+        m_uncounted.insert(&rowAt(i).destination(), rowAt(i).entry);
+    }
+    m_report.newlyLeftOut = m_newlyLeftOut.size();
+    return {};
+}
+
 /// Returns the answer that selects a new tracker instead of that of \p destination.
 ImportAnswer RowMatcher::otherTrackerAnswer(const SeriesDestination &destination) const
 {
     return newTrackerAnswer(m_trackers, destination.name, m_plan.tracker(destination.trackerId));
 }
 
-/// Collects the labels of the payees, including those of the entries that this import pairs with a row.
-Result<void> RowMatcher::learnLabels(const Tracker &tracker)
-{
-    TRY_ASSIGN(PayeeLabels labels, PayeeLabels::load(m_store, tracker));
-    for (const EntryFields &draft : std::as_const(m_drafts)) {
-        if (draft.trackerId == tracker.id && !draft.importedRow.isNull())
-            labels.add(draft);
-    }
-    m_labels.insert(tracker.id, labels);
-    return {};
-}
-
-/// Finds the income and the transfers among the new rows, which would otherwise reduce the spending, and
-/// counts the rows that get a label.
+/// Applies the PaymentReview of the rows of a tracker.
 Result<void> RowMatcher::examinePayments(const RecordId &trackerId)
 {
     const Tracker &tracker = m_plan.tracker(trackerId);
     if (!tracker.spendingField())
         return {};
-    TRY(learnLabels(tracker));
-    const PayeeLabels labels = m_labels.value(trackerId);
-    const bool knowsSigns = tracker.spendingField()->spendingSign != 0 || tracker.hasIncome();
-    TRY_ASSIGN(const auto recent, m_store.entries({.trackerId = trackerId}, {}, maxCheckedEntries));
-    IncomeClassifier classifier(tracker, recent, m_plan.options());
-    const Tracker extended = withIncomeField(tracker);
-    qint64 otherLabelCount = 0;
-    for (const qsizetype i : newRowsOf(trackerId)) {
-        const EntryFields draft = draftAt(i);
-        // The rule of a due item states the kind of the payment.
-        const bool needsKind = knowsSigns && !draft.occurrence;
-        if (needsKind && classifier.isTransfer(draft, rowAt(i).part->mapping.profile.transfers)) {
-            m_outcomes[i] = Outcome::Transfer;
+    const auto contentOf = [this](qint64 number) -> StatementRows::Content {
+        const Row row = rowAt(number - 1);
+        const ProfileReader &reader = *row.part->reader;
+        const RowContent content = row.content();
+        const auto changed = m_drafts.constFind(number - 1);
+        return {content.row.line,
+                changed != m_drafts.cend() ? *changed : m_plan.draftOf(*row.part, *row.entry, content),
+                QString::number(qHash(reader.table().header)) + reader.table().account +
+                    reader.textOf(content.row, ColumnRole::Account),
+                row.part->mapping.profile.transfers};
+    };
+    StatementRows statement{{}, contentOf, m_matchedIds};
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (rowAt(i).destination().trackerId != trackerId)
             continue;
-        }
-        if (needsKind && classifier.classify(draft)) {
-            m_drafts.insert(i, withPaymentKind(extended, draft, PaymentKind::Income));
-            m_destinations.insert(trackerId, extended);
-        }
-        if (const QString label = labels.labelFor(draft); !label.isEmpty() && draft.label.isEmpty())
-            ++m_report.labeled;
-        else if (!label.isEmpty() && label != draft.label)
-            ++otherLabelCount;
+        const QDate day = rowAt(i).entry->recordedAt().date();
+        if (m_outcomes[i] == Outcome::Existing)
+            statement.rows.append({i + 1, day, m_pairedIds.value(m_ids[i], m_ids[i]), true});
+        else if (m_outcomes[i] == Outcome::Updated)
+            statement.rows.append({i + 1, day, m_updated.constFind(i)->id, false, true});
+        else if (m_outcomes[i] == Outcome::New)
+            statement.rows.append({i + 1, day, {}, false, m_drafts.contains(i) && m_drafts[i].occurrence});
     }
-    classifier.addTo(m_report);
-    if (otherLabelCount > 0)
-        m_report.notices +=
-            tr("Rows that keep the label of the file, although their payee had another label last time: %L1. "
-               "To use your own labels, do not import the column of labels.")
-                .arg(otherLabelCount);
+    TRY_ASSIGN(const auto review,
+               PaymentReview::run(m_store, m_trackers, tracker, statement, m_plan.options(), m_report));
+    m_labels.insert(trackerId, review.labels);
+    m_destinations.insert(trackerId, review.tracker);
+    for (const auto &[number, draft] : review.drafts.asKeyValueRange())
+        m_drafts.insert(number - 1, draft);
+    for (const qint64 number : review.skipped)
+        m_outcomes[number - 1] = Outcome::Transfer;
+    for (const qint64 number : review.transfers)
+        m_uncounted.insert(&rowAt(number - 1).destination(), rowAt(number - 1).entry);
+    for (const PaymentReview::Edit &edit : review.edits) {
+        const EntryFields &original = edit.original.fields;
+        TRY_ASSIGN(const auto checked,
+                   checkEntry(edit.edited, m_trackers.forId(original.trackerId), {}, original));
+        m_sideEffects.insert(edit.number - 1, CheckedRow(edit.original.id, checked, Fields(original)));
+        ++m_report.changed;
+    }
     for (ImportSeries &series : m_report.series)
         series.tracker = m_destinations.value(series.tracker.id);
     return {};
@@ -1011,18 +1053,25 @@ void RowMatcher::count()
         const Outcome outcome = m_outcomes[i];
         const bool isAccepted = outcome == Outcome::New || outcome == Outcome::Updated;
         // Only the listed entries are converted.
+        if ((isAccepted || outcome == Outcome::LeftOut) &&
+            m_report.preview.size() < ImportReport::maxPreviewEntries) {
+            m_report.preview += labeledDraftAt(i);
+            m_report.previewRows.append({i + 1, rowAt(i).content().row.line, !isAccepted});
+        }
         if (isAccepted) {
-            const bool isListed = m_report.preview.size() < ImportReport::maxPreviewEntries;
-            m_report.accept(isListed ? labeledDraftAt(i) : EntryFields(), outcome == Outcome::Updated);
+            ++(outcome == Outcome::Updated ? m_report.changed : m_report.added);
             continue;
         }
+        if (m_plan.options().rows.contains(i + 1) && outcome == Outcome::Existing)
+            m_report.notices += tr("Row %1 has an entry already, which stays as it is.").arg(i + 1);
         const SkippedRow::Reason reason = outcome == Outcome::Deleted ? Deleted : Existing;
         if (outcome == Outcome::Invalid || outcome == Outcome::TooLong)
             m_report.skip({rowAt(i).content().row.line,
                            outcome == Outcome::TooLong ? InvalidText : InvalidValue,
                            rowAt(i).content().row.excerpt(u' ')});
-        else if (outcome == Outcome::Transfer)
-            m_report.skip(rowAt(i).content().row.line, Filtered, draftAt(i));
+        else if (outcome == Outcome::Transfer || outcome == Outcome::LeftOut)
+            m_report.skip(rowAt(i).content().row.line, outcome == Outcome::LeftOut ? LeftOut : Filtered,
+                          draftAt(i));
         else if (m_report.skippedRows.size() < ImportReport::maxListedRows)
             m_report.skip(rowAt(i).content().row.line, reason, draftAt(i));
         else

@@ -2,7 +2,9 @@
 
 #include "models/import/importwriter.h"
 #include "models/import/planning/importplan.h"
+#include "models/import/profilestore.h"
 #include "models/subjects/money/import/payeelabels.h"
+#include "models/subjects/money/import/typedparts.h"
 
 #include <DaybookSync/Progress>
 
@@ -32,9 +34,10 @@ public:
     const QSet<RecordId> &matchedIds() const { return m_matchedIds; }
     /// Returns ImportPlan::trackers(), including the fields that income needs.
     const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
+    const LeftOutRows &newlyLeftOut() const { return m_newlyLeftOut; }
 
 private:
-    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid, TooLong, Transfer };
+    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid, TooLong, Transfer, LeftOut };
 
     /// An entry of the plan.
     struct Row
@@ -63,15 +66,15 @@ private:
     Result<void> matchIds(const Progress &progress);
     Result<void> matchDeletedVersion1Rows(const Progress &progress);
     void rejectInvalidValues();
+    Result<void> leaveOutRows();
     Result<void> compareKnownRow(qsizetype index, const RecordId &id);
     Result<void> findRepeatedImports(const RecordId &trackerId, const Progress &progress);
     Result<void> matchPairs(const RecordId &trackerId);
-    Result<void> addPair(qsizetype index, const Entry &other);
+    Result<void> addPair(qsizetype index, const ExpectedPayment &payment);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
     void matchEvents(const Tracker &tracker, const QList<Candidate> &candidates);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
     void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
-    Result<void> learnLabels(const Tracker &tracker);
     Result<void> examinePayments(const RecordId &trackerId);
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
@@ -100,6 +103,11 @@ private:
     QHash<qsizetype, Candidate> m_updated; ///< the entries that are updated, by the index of the entry
     QHash<RecordId, Tracker> m_destinations;
     QHash<RecordId, PayeeLabels> m_labels; ///< by tracker
+    /// The changes to further entries, by the index of the entry that causes them.
+    QMultiHash<qsizetype, CheckedRow> m_sideEffects;
+    LeftOutRows m_newlyLeftOut;
+    QMultiHash<const SeriesDestination *, const RowEntry *>
+        m_uncounted; ///< transfers and rows that are left out
     qint64 m_similarCount = 0;
     QString m_similarExample;
     int m_noticeCount = 0;

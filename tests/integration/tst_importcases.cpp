@@ -244,7 +244,8 @@ private Q_SLOTS:
             file 3.csv: Date,Text,Amount|2026-04-01,Rent,-900|2026-04-03,Grocer,-30|2026-04-04,Kiosk,-2
             AB: tracker add Home --template money
             A: import FOLDER/1.csv --accept --set received=income
-            AB exits 2: import FOLDER/2.csv --accept => Which sign .* --set signs=reverse \(Spending Is Negative\)
+            A: import FOLDER/2.csv --dry-run --set received=income => 12,00 . spent
+            B exits 2: import FOLDER/2.csv --accept => Which sign .* --set signs=reverse \(Spending Is Negative\)
             AB: import FOLDER/2.csv --accept --set signs=reverse --set received=income
             AB: import FOLDER/3.csv => added: 3,
             B: stats Home --json => "spending": 944,)x");
@@ -252,7 +253,7 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount|2026-02-13,Taxi,20|2026-02-14,Hotel,100|2026-02-16,PAYMENT 0216 THANK YOU,-132
             file 2.csv: Date,Text,Amount|2026-03-13,Taxi,15|2026-03-16,PAYMENT 0316 THANK YOU,-120
             B: tracker add Home --template money
-            B exits 2: import FOLDER/1.csv --accept --set signs=keep => --set 'transfer=payment thank you'
+            B exits 2: import FOLDER/1.csv --accept --set signs=keep => --row 3=transfer \(Transfer\)
             B: import FOLDER/1.csv --accept --set signs=keep --set "transfer=payment thank you" => added: 2,.*line 4: excluded
             B: import FOLDER/2.csv => added: 1,
             B: stats Home --json => "spending": 135,)x");

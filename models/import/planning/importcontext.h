@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/import/parsers/table.h"
 #include "models/import/profile/importprofile.h"
 #include "models/tracker/trackerlist.h"
 
@@ -34,6 +35,8 @@ struct ImportContext
     std::function<int(const Tracker &)> usualSign = {};
     /// Returns the units of the stored values of the given tracker and field key. Can be null.
     std::function<QStringList(const RecordId &, const QString &)> storedUnits = {};
+    /// Calls hasKnownSigns() for the tracker of the given rule. Can be null.
+    std::function<bool(const Table &, const ImportProfile &, const ColumnRule &)> hasKnownSigns = {};
 };
 
 } // namespace daybook

@@ -410,7 +410,20 @@ void ImportPlan::describeMapping(const TableMapping &mapping, int table)
     }
 }
 
-ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
+void ImportPlan::excludeFromEffects(
+    const QMultiHash<const SeriesDestination *, const RowEntry *> &entries) const
+{
+    for (qsizetype position = 0; const Part &part : m_parts) {
+        for (qsizetype i = 0; i < part.destinations.size(); ++i) {
+            if (part.reader->series()[i].entryCount > 0)
+                m_report.series[position++].fields =
+                    describe(part, i, entries.values(&part.destinations[i])).fields;
+        }
+    }
+}
+
+ImportSeries ImportPlan::describe(const Part &part, qsizetype index,
+                                  const QList<const RowEntry *> &excluded) const
 {
     const SourceSeries &series = part.reader->series()[index];
     const ImportProfile &profile = part.reader->profile();
@@ -434,7 +447,12 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
             });
             continue;
         }
-        const SeriesField &values = series.fields[position];
+        SeriesField values = series.fields[position];
+        for (const RowEntry *entry : excluded) {
+            const qint64 number =
+                part.reader->contentOf(*entry).values[position].value_or(CellValue()).number.thousandths();
+            (number > 0 ? values.positiveSum : values.negativeSum) -= double(number);
+        }
         const ColumnRule &first = profile.columns[values.rule];
         own.columns = columnsWhere(profile, described.table, [&first](const ColumnRule &rule) {
             return rule.series == first.series && rule.field == first.field;

@@ -42,6 +42,8 @@ public:
     } ///< one of trackers()
     /// Returns \p entry as a draft for checkEntry(). \p content comes from the reader of \p part.
     EntryFields draftOf(const Part &part, const RowEntry &entry, const RowContent &content) const;
+    /// Updates the ImportField::effect of each amount in the report, so that it omits \p entries.
+    void excludeFromEffects(const QMultiHash<const SeriesDestination *, const RowEntry *> &entries) const;
     /// Returns the profiles that the account lacks. Save them once the user has confirmed the import.
     const QList<ConfirmedProfile> &profilesToSave() const { return m_profilesToSave; }
 
@@ -54,7 +56,8 @@ private:
     void checkSign(const SourceSeries &series, const TableMapping &mapping, bool isConfirmed,
                    SeriesDestination &destination);
     void describeMapping(const TableMapping &mapping, int table);
-    ImportSeries describe(const Part &part, qsizetype series) const;
+    ImportSeries describe(const Part &part, qsizetype series,
+                          const QList<const RowEntry *> &excluded = {}) const;
 
     const ImportOptions m_options;
     const ImportContext m_context;

@@ -356,7 +356,8 @@ void TableMapper::reviewSavedUnits()
     }
 }
 
-/// Two banks can use one header with opposite signs, so a convention holds only while most amounts follow it.
+/// Two banks can use one header with opposite signs, so a convention holds only while most amounts follow it,
+/// or the descriptions confirm it. A savings account has mostly credits.
 void TableMapper::reviewSavedSigns()
 {
     const QList<std::pair<int, ColumnRole>> columns = signedColumns(m_profile);
@@ -366,8 +367,11 @@ void TableMapper::reviewSavedSigns()
     constexpr qint64 minConclusiveRows = 3;
     const ColumnSummary &amount = m_columns[columns.first().first];
     const int majority = amount.negatives * 2 > amount.numbers ? -1 : 1;
-    const bool isTie = amount.negatives * 2 == amount.numbers; // A card has repayments and refunds.
-    if (majority * m_profile.spendingSign < 0 && !isTie && amount.numbers >= minConclusiveRows) {
+    const auto isConfirmed = [&] {
+        const auto rule = std::ranges::find(m_profile.columns, ColumnRole::Value, &ColumnRule::role);
+        return m_context.hasKnownSigns && m_context.hasKnownSigns(m_table, m_profile, *rule);
+    };
+    if (majority * m_profile.spendingSign < 0 && amount.numbers >= minConclusiveRows && !isConfirmed()) {
         m_profile.spendingSign = 0;
         m_profile.invertsSigns.reset();
         m_result.hasDoubtfulSigns = true;

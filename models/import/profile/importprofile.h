@@ -90,7 +90,7 @@ struct ImportProfile
     std::optional<bool> invertsSigns = {}; ///< see ImportOptions::invertsSigns
     QList<ColumnRule> columns = {};        ///< the first value of a series is its primary field
     QList<RowFilter> filters = {};
-    /// Money received with these words comes from another account of the user, and is skipped.
+    /// Payments with these words move money between the accounts of the user, and are skipped.
     QStringList transfers = {};
     /// The rules from which rowId() derives the id of a row, if they differ from `columns`. They are the
     /// rules before any column was selected or corrected.

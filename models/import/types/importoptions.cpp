@@ -163,6 +163,27 @@ Result<void> setColumnOption(ImportOptions &options, const QString &name, const 
     return {};
 }
 
+/// Applies a text such as `3=transfer` for the setting `row`, or `3=Food` for `label`.
+Result<void> setRowOption(ImportOptions &options, const QString &name, const QString &text)
+{
+    const qint64 number = text.section(u'=', 0, 0).toLongLong();
+    const QString value = text.section(u'=', 1).simplified();
+    if (number < 1 || !text.contains(u'='))
+        return unexpected(u"the number of a row, '=' and a value"_s, text);
+    if (name == u"label") {
+        if (!value.isEmpty() && !entryCollection().field(name)->check(value))
+            return unexpected(u"a label of up to %1 characters"_s.arg(maximumLabelCodePoints), value);
+        options.rows[number].label = value;
+        return {};
+    }
+    TRY(indexOfChoice(u"transfer payment skip keep"_s.split(u' '), value));
+    if (value == u"skip" || value == u"keep")
+        options.rows[number].isLeftOut = value == u"skip";
+    else
+        options.rows[number].isTransfer = value == u"transfer";
+    return {};
+}
+
 Result<void> setTemplate(ImportOptions &options, const QString &id)
 {
     QStringList ids;
@@ -280,6 +301,8 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         return setFormatOption(format, name, value);
     if (isOneOf(u"map kind unit scale word"_s))
         return setColumnOption(*this, name, value);
+    if (isOneOf(u"row label"_s))
+        return setRowOption(*this, name, value);
     if (name == u"role")
         return setRoles(*this, value);
     if (name == u"field")
@@ -312,10 +335,13 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
     } else if (name == u"pairs") {
         TRY_ASSIGN(const size_t index, indexOfChoice({u"confirm"_s, u"keep-both"_s}, value));
         confirmsPairs = index == 0;
-    } else if (name == u"unpair") {
+    } else if (name == u"transfers") {
+        TRY_ASSIGN(const size_t index, indexOfChoice({u"confirm"_s, u"keep-payments"_s}, value));
+        confirmsTransfers = index == 0;
+    } else if (isOneOf(u"unpair separate"_s)) {
         if (value.toLongLong() < 1)
             return unexpected(u"the number of a listed pair"_s, value);
-        rejectedPairs += value.toLongLong();
+        (name == u"unpair" ? rejectedPairs : rejectedTransfers) += value.toLongLong();
     } else if (isOneOf(u"income refund"_s)) {
         receipts[value] = name == u"income" ? PaymentKind::Income : PaymentKind::Refund;
     } else if (name == u"transfer") {

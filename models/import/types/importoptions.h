@@ -108,6 +108,16 @@ struct FieldChoice
     bool operator==(const FieldChoice &) const = default;
 };
 
+/// The user's decisions on one row of the preview. An unset member leaves the decision to the import.
+struct RowChoice
+{
+    std::optional<bool> isLeftOut = {};
+    std::optional<bool> isTransfer = {};
+    std::optional<QString> label = {}; ///< can be empty
+
+    bool operator==(const RowChoice &) const = default;
+};
+
 /// The treatment of a row that resembles an existing entry, but differs from it.
 enum class SimilarRows { Update, KeepBoth, Skip };
 
@@ -139,7 +149,10 @@ struct ImportOptions
     /// How money received counts, by words of its description. See "Income" in import.md.
     QMap<QString, PaymentKind> receipts = {};
     std::optional<PaymentKind> otherReceipts = {};
-    QStringList transfers = {}; ///< see ImportProfile::transfers
+    QStringList transfers = {};                 ///< see ImportProfile::transfers
+    std::optional<bool> confirmsTransfers = {}; ///< for the rows with an ImportPair::isOtherSide
+    QList<qint64> rejectedTransfers = {};       ///< exceptions to that confirmation, by ImportPair::number
+    QMap<qint64, RowChoice> rows = {};          ///< by ImportPair::number
 
     /// Applies the setting \p name; see "Settings" in import.md. The command line and the wizard use the same
     /// settings. Fails with InvalidArgument and describes the expected \p value.

@@ -1,5 +1,7 @@
 #include "models/import/types/importtypes.h"
 
+#include "models/tracker/valuetext.h"
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -78,6 +80,27 @@ void ImportReport::ask(const ImportQuestion &next)
 {
     if (!question)
         question = next;
+}
+
+QString entrySummary(const Tracker &tracker, const EntryFields &entry)
+{
+    constexpr qsizetype maxTextLength = 80; // An account number can follow a long name.
+    const QLocale locale;
+    QString values = formatValues(tracker, entry);
+    if (const auto payment = paymentOf(tracker, entry); payment && payment->kind == PaymentKind::Transfer) {
+        const PaymentKind kind = payment->isReceived ? PaymentKind::Refund : PaymentKind::Spending;
+        values = formatValues(tracker, withPaymentKind(tracker, entry, kind));
+    }
+    const QString &text = entry.note.isEmpty() ? entry.label : entry.note;
+    QStringList words{locale.toString(entry.recordedAt.date(), QLocale::ShortFormat), values,
+                      text.simplified().left(maxTextLength)};
+    if (const TrackerField *field = tracker.spendingField(); field && !entry.parts.isEmpty()) {
+        QStringList parts;
+        for (const auto &[label, amount] : entry.parts.asKeyValueRange())
+            parts += label + u' ' + formatValue(*field, Quantity(amount, field->unit), locale);
+        words += u"(%1)"_s.arg(parts.join(u" + "_s));
+    }
+    return words.join(u' ').simplified();
 }
 
 Error importFileError(const QString &message)

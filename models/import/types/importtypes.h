@@ -51,6 +51,7 @@ struct SkippedRow
         NoValues,
         FailedPayment,
         Filtered, ///< the profile excludes the row, such as a transfer between the user's accounts
+        LeftOut,  ///< by the user, in this import or an earlier one
         Existing,
         Different, ///< the entry with the id of an exported row has other content, and stays as it is
         Deleted,   ///< the user has deleted the entry that an earlier import added
@@ -114,7 +115,8 @@ struct ImportSeries
     int table = 0;
 };
 
-/// A row, and the entry or due item that probably records the same payment. See matchPayments().
+/// A row, and the entry or due item that probably records the same payment; see matchPayments(). In
+/// ImportReport::transfers, the entry is the reason why the row is a transfer, unless the user has marked it.
 struct ImportPair
 {
     qint64 number = 0; ///< the position of the row among the entries of the file, from 1
@@ -122,7 +124,18 @@ struct ImportPair
     QString rowText; ///< the date, the values and the texts, in the default locale
     QString entryText;
     bool isDueItem = false;
-    bool isRejected = false; ///< the user has chosen to keep both
+    bool isRejected = false;  ///< the user has chosen to keep both
+    bool isOtherSide = false; ///< the entry is the other side of a transfer, instead of an earlier transfer
+};
+
+/// Identifies the row of an entry in ImportReport::preview.
+struct PreviewRow
+{
+    qint64 number = 0; ///< see ImportPair::number
+    qint64 line = 0;
+    bool isLeftOut = false;
+
+    bool operator==(const PreviewRow &) const = default;
 };
 
 /// One way to answer an ImportQuestion.
@@ -159,6 +172,7 @@ struct ImportQuestion
         Pairs,
         Field,
         Kind,
+        Transfers,
     };
 
     Topic topic = Topic::Encoding;
@@ -172,7 +186,7 @@ struct ImportReport
 {
     /// The maximum length of `invalidRows` and of `skippedRows`.
     static constexpr qsizetype maxListedRows = 1000;
-    static constexpr qsizetype maxPreviewEntries = 200;
+    static constexpr qsizetype maxPreviewEntries = 2000;
 
     bool isWriteRequested = false; ///< false for a dry run
     bool isExport = false;         ///< Daybook has written the file, so it needs no profile
@@ -181,6 +195,7 @@ struct ImportReport
     QList<ImportTable> tables;
     QList<ImportSeries> series;
     QList<ImportPair> pairs;
+    QList<ImportPair> transfers;
     QList<Tracker> exportedTrackers;        ///< the definitions in an export
     std::optional<ImportQuestion> question; ///< if set, nothing was imported
     /// True if the result rests on a suggestion. Nothing is imported unless ImportRequest::isAccepted is set.
@@ -198,11 +213,14 @@ struct ImportReport
     qint64 duplicates = 0; ///< entries that were skipped because they already exist
     qint64 deleted = 0;    ///< entries that were skipped because the user has deleted them
     qint64 invalid = 0;
+    qint64 newlyLeftOut = 0;     ///< rows that the import remembers as left out
     qint64 labeled = 0;          ///< added entries that get the label that their payee had last time
     qint64 restoredTrackers = 0; ///< definitions from an export that the account lacked in whole or in part
     QList<SkippedRow> invalidRows;
     QList<SkippedRow> skippedRows; ///< the skipped rows that are not invalid
-    QList<EntryFields> preview;    ///< the first few entries that are added or changed
+    QList<EntryFields> preview;    ///< the first few entries that are added, changed or left out
+    QList<PreviewRow> previewRows; ///< for each entry of `preview`; empty for an export
+    QStringList labels;            ///< the usual labels of the destinations
     QList<RecordChange> changes;   ///< for undo; stops growing once it exceeds UndoHistory::maxChanges
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
     std::shared_ptr<const ImportSource> source;
@@ -222,6 +240,9 @@ struct ImportReport
     /// Sets `question`, unless an earlier question is open.
     void ask(const ImportQuestion &next);
 };
+
+/// Returns the date, the values and the text of \p entry as one line, in the default locale.
+QString entrySummary(const Tracker &tracker, const EntryFields &entry);
 
 /// Returns the error for a file that cannot be imported. \p message consists of translated sentences.
 Error importFileError(const QString &message);

@@ -127,6 +127,8 @@ EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment
     const QStringList income = incomeKeys(tracker);
     if (payment.kind == PaymentKind::Income && income.isEmpty())
         return entry;
+    // An import must not treat the next payment to this counterparty like an earlier transfer.
+    entry.isConfirmed |= entry.value(transferKey) && payment.kind != PaymentKind::Transfer;
     for (const QStringList keys = income + QStringList{spending.key, transferKey}; const QString &key : keys)
         entry.values.remove(key);
     const auto set = [&](const QString &key, qint64 thousandths) {

@@ -1,5 +1,6 @@
 #include "models/subjects/money/paymentmatcher.h"
 
+#include "models/subjects/money/counterparty.h"
 #include "models/subjects/money/payment.h"
 #include "sync/internal/textsearch.h"
 
@@ -203,9 +204,9 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
     typed.bookingDate = row.fields.recordedAt.date();
     if (typed.note.isEmpty())
         typed.note = row.fields.note;
-    if (typed.label.isEmpty())
+    if (typed.label.isEmpty() && typed.parts.isEmpty())
         typed.label = row.fields.label;
-    return withPayee(typed, payeeOf(row.fields));
+    return withPayee(typed, payeeWithAccounts(row.fields));
 }
 
 std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryFields &draft,

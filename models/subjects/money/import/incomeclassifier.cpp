@@ -1,5 +1,6 @@
 #include "models/subjects/money/import/incomeclassifier.h"
 
+#include "models/subjects/money/counterparty.h"
 #include "models/tracker/valuetext.h"
 
 using namespace Qt::StringLiterals;
@@ -15,52 +16,68 @@ bool containsWords(const QString &description, const QString &words)
 
 QString noteOrLabel(const EntryFields &entry) { return entry.note.isEmpty() ? entry.label : entry.note; }
 
+QString descriptionOf(const Tracker &tracker, const EntryFields &entry)
+{
+    const QString words = descriptionWords(noteOrLabel(entry));
+    return words.isEmpty() ? paymentOf(tracker, entry).value_or(Payment()).amount.toString() : words;
+}
+
 } // namespace
+
+bool isDescribedBy(const Tracker &tracker, const EntryFields &row, const QString &text)
+{
+    const QString words = descriptionWords(text);
+    const QStringList accounts = accountNumbers(text);
+    const bool isOnlyAccount = accounts.contains(text.toUpper().remove(u' '));
+    const QString description = descriptionOf(tracker, row);
+    if (!containsWords(description, words) && !containsWords(withoutMonths(description), words) &&
+        !isOnlyAccount)
+        return false;
+    const QStringList own = accounts.isEmpty() ? QStringList() : accountNumbers(row.note);
+    return std::ranges::all_of(accounts, [&own](const QString &account) { return own.contains(account); });
+}
 
 IncomeClassifier::IncomeClassifier(Tracker tracker, const QList<Entry> &entries, const ImportOptions &options)
     : m_tracker(std::move(tracker)),
       m_options(options)
 {
     for (auto entry = entries.crbegin(); entry != entries.crend(); ++entry) {
-        if (const auto payment = paymentOf(m_tracker, entry->fields); payment && payment->outflow() < 0)
-            m_earlierKinds.insert(descriptionOf(entry->fields), payment->kind);
+        if (const auto payment = paymentOf(m_tracker, entry->fields);
+            payment && payment->isReceived && payment->kind != PaymentKind::Transfer)
+            m_earlierKinds.insert(withoutMonths(descriptionOf(m_tracker, entry->fields)), payment->kind);
     }
 }
 
-QString IncomeClassifier::descriptionOf(const EntryFields &entry) const
+std::optional<PaymentKind> IncomeClassifier::chosenKind(const EntryFields &row) const
 {
-    const QString words = descriptionWords(noteOrLabel(entry));
-    return words.isEmpty() ? paymentOf(m_tracker, entry).value_or(Payment()).amount.toString() : words;
-}
-
-bool IncomeClassifier::isTransfer(const EntryFields &row, const QStringList &transfers) const
-{
-    if (transfers.isEmpty() || paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
-        return false;
-    return std::ranges::any_of(transfers, [description = descriptionOf(row)](const QString &text) {
-        return containsWords(description, descriptionWords(text));
-    });
-}
-
-bool IncomeClassifier::classify(const EntryFields &row)
-{
-    if (paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
-        return false;
-    const QString description = descriptionOf(row);
-    // An earlier refund shows nothing, because the user may never have been asked about it.
-    std::optional<PaymentKind> kind = m_options.otherReceipts;
-    if (m_earlierKinds.value(description) == PaymentKind::Income)
-        kind = PaymentKind::Income;
+    if (m_options.receipts.isEmpty() ||
+        paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
+        return {};
+    std::optional<PaymentKind> kind;
     qsizetype matchedLength = 0;
     for (const auto &[text, chosen] : m_options.receipts.asKeyValueRange()) {
-        const QString words = descriptionWords(text);
-        if (words.size() > matchedLength && containsWords(description, words)) {
-            matchedLength = words.size();
+        const qsizetype length = descriptionWords(text).size();
+        if (length > matchedLength && isDescribedBy(m_tracker, row, text)) {
+            matchedLength = length;
             kind = chosen;
         }
     }
+    return kind;
+}
+
+bool IncomeClassifier::classify(qint64 number, const EntryFields &row)
+{
+    if (paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
+        return false;
+    const PaymentKind earlier = m_earlierKinds.value(withoutMonths(descriptionOf(m_tracker, row)));
+    std::optional<PaymentKind> kind = chosenKind(row);
     if (!kind)
-        m_undecided += row;
+        kind = earlier == PaymentKind::Income ? earlier : m_options.otherReceipts;
+    // Only a tracker from the template has always had income, so the user has decided on its refunds.
+    if (!kind && earlier == PaymentKind::Refund && m_tracker.field(u"income"_s))
+        kind = earlier;
+    if (!kind)
+        m_undecided.insert(number, row);
     else if (kind == PaymentKind::Income)
         ++m_incomeCount;
     else
@@ -90,8 +107,11 @@ void IncomeClassifier::addTo(ImportReport &report) const
     const auto amountOf = [this](const EntryFields &row) {
         return paymentOf(m_tracker, row).value_or(Payment()).amount;
     };
-    const EntryFields &largest = *std::ranges::max_element(m_undecided, {}, amountOf);
-    const QString description = descriptionOf(largest);
+    const auto found =
+        std::max_element(m_undecided.cbegin(), m_undecided.cend(),
+                         [&](const auto &a, const auto &b) { return amountOf(a) < amountOf(b); });
+    const EntryFields &largest = *found;
+    const QString description = withoutMonths(descriptionOf(m_tracker, largest));
     const QLocale locale;
     constexpr qsizetype maxTextLength = 80;
     const QStringList summary{
@@ -101,11 +121,11 @@ void IncomeClassifier::addTo(ImportReport &report) const
         noteOrLabel(largest).simplified().left(maxTextLength)};
     ImportQuestion question{ImportQuestion::Topic::Income,
                             tr("Is “%1” income, a refund that reduces your spending, or a transfer from your "
-                               "own account, which is skipped?")
+                               "own account, which does not count?")
                                 .arg(summary.join(u' ').trimmed()),
                             {{tr("Income"), u"income"_s, description},
                              {tr("Refund"), u"refund"_s, description},
-                             {tr("Transfer"), u"transfer"_s, description}}};
+                             {tr("Transfer"), u"row"_s, u"%1=transfer"_s.arg(found.key())}}};
     if (m_undecided.size() > 1) {
         question.text += u' ' + tr("Rows left to decide: %L1.").arg(m_undecided.size());
         question.answers.append(

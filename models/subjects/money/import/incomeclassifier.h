@@ -6,6 +6,9 @@
 
 namespace daybook {
 
+/// Returns true if the description of the payment \p row has the words and the account numbers of \p text.
+bool isDescribedBy(const Tracker &tracker, const EntryFields &row, const QString &text);
+
 /// Decides whether the money that a statement shows as received is income or a refund. See "Income" in
 /// import.md.
 class IncomeClassifier
@@ -17,20 +20,19 @@ public:
     /// \p options must outlive the classifier.
     IncomeClassifier(Tracker tracker, const QList<Entry> &entries, const ImportOptions &options);
 
-    /// Returns true if \p row is money received, and its description has one of the texts \p transfers.
-    bool isTransfer(const EntryFields &row, const QStringList &transfers) const;
-    /// Counts the new entry \p row, and returns true if it must be changed from a refund to income.
-    bool classify(const EntryFields &row);
+    /// Returns the kind that the user has chosen for the words of \p row, if it is money received.
+    std::optional<PaymentKind> chosenKind(const EntryFields &row) const;
+    /// Counts the new entry \p row, and returns true if it must be changed from a refund to income. See
+    /// ImportPair::number for \p number.
+    bool classify(qint64 number, const EntryFields &row);
     /// Adds the counts to the notices of \p report, or asks about the largest row that is undecided.
     void addTo(ImportReport &report) const;
 
 private:
-    QString descriptionOf(const EntryFields &entry) const;
-
     Tracker m_tracker;
     const ImportOptions &m_options;
     QHash<QString, PaymentKind> m_earlierKinds; ///< by description
-    QList<EntryFields> m_undecided;
+    QMap<qint64, EntryFields> m_undecided;      ///< by number
     qint64 m_incomeCount = 0;
     qint64 m_refundCount = 0;
 };

@@ -2,7 +2,9 @@
 
 #include "models/entry/entryscan.h"
 #include "models/store/entrystore.h"
-#include "models/subjects/money/payment.h"
+#include "models/subjects/money/counterparty.h"
+
+#include <limits>
 
 using namespace Qt::StringLiterals;
 
@@ -12,30 +14,61 @@ Result<PayeeLabels> PayeeLabels::load(const EntryStore &store, const Tracker &tr
 {
     // This covers many years of a household, and limits the memory.
     constexpr int maxEntries = 20'000;
-    const Query query = EntryFilter{.trackerId = tracker.id}.toQuery().where(u"label"_s, Query::NotEqual, {});
-    TRY_ASSIGN(RecordCursor cursor, store.cursor(Query(query).limit(maxEntries)));
+    const Query all = EntryFilter{.trackerId = tracker.id}.toQuery();
     PayeeLabels labels;
-    for (;;) {
-        TRY_ASSIGN(const bool hasRecord, cursor.next());
-        if (!hasRecord)
-            return labels;
-        TRY_ASSIGN(const Record record, cursor.record());
-        if (!record.deleted)
-            labels.add(EntryFields::from(record.fields));
+    for (const QString &member : {u"label"_s, u"parts"_s}) {
+        TRY_ASSIGN(RecordCursor cursor,
+                   store.cursor(all.where(member, Query::NotEqual, {}).limit(maxEntries)));
+        for (;;) {
+            TRY_ASSIGN(const bool hasRecord, cursor.next());
+            if (!hasRecord)
+                break;
+            TRY_ASSIGN(const Record record, cursor.record());
+            if (!record.deleted)
+                labels.add({record.id, EntryFields::from(record.fields)});
+        }
     }
+    return labels;
 }
 
-void PayeeLabels::add(const EntryFields &entry)
+void PayeeLabels::add(const Entry &entry)
 {
-    const QString key = payeeKey(entry);
-    const qint64 time = entry.recordedAt.sortKey();
-    if (!key.isEmpty() && !entry.label.isEmpty() && (!m_labels.contains(key) || m_labels[key].first < time))
-        m_labels[key] = {time, entry.label};
+    const EntryFields &fields = entry.fields;
+    if (!fields.label.isEmpty() || !fields.parts.isEmpty())
+        insert(fields, {fields.recordedAt.sortKey(), fields.parts.isEmpty() ? fields.label : QString(),
+                        entry.hasImportedRow() ? QDate() : fields.recordedAt.date()});
+}
+
+void PayeeLabels::choose(const EntryFields &row, const QString &label)
+{
+    // Of several choices, the last one in the file applies.
+    insert(row, {std::numeric_limits<qint64>::max() / 2 + m_choiceCount++, label});
+}
+
+void PayeeLabels::insert(const EntryFields &entry, const Use &use)
+{
+    const Counterparty party = counterpartyOf(entry);
+    if (party.words.isEmpty())
+        return;
+    for (const QString &key : {party.key(), party.words}) {
+        const auto known = m_labels.find(key);
+        if (known == m_labels.end())
+            m_labels.insert(key, use);
+        else if (use.typedDay.isValid() && use.typedDay == known->typedDay && use.label != known->label)
+            known->label.clear(); // The user has typed the parts of one payment.
+        else if (known->time < use.time || (known->time == use.time && use.label.isEmpty()))
+            *known = use;
+    }
 }
 
 QString PayeeLabels::labelFor(const EntryFields &entry) const
 {
-    return m_labels.isEmpty() ? QString() : m_labels.value(payeeKey(entry)).second;
+    if (m_labels.isEmpty() || !entry.parts.isEmpty())
+        return {};
+    // A text without an account number, such as a typed note, fits any account.
+    const Counterparty party = counterpartyOf(entry);
+    const QString otherKey = party.accounts.isEmpty() ? party.words : Counterparty{party.words, {}}.key();
+    return m_labels.value(party.key(), m_labels.value(otherKey)).label;
 }
 
 } // namespace daybook

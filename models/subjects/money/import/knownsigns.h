@@ -1,0 +1,15 @@
+#pragma once
+
+#include "models/import/parsers/table.h"
+#include "models/import/profile/importprofile.h"
+
+namespace daybook {
+
+class EntryStore;
+
+/// Returns true if ImportProfile::spendingSign gives the rows of \p table the direction that earlier payments
+/// of \p tracker with the same descriptions have. \p amounts is the rule of the signed column.
+bool hasKnownSigns(const EntryStore &store, const Tracker &tracker, const Table &table,
+                   const ImportProfile &profile, const ColumnRule &amounts);
+
+} // namespace daybook
