@@ -75,6 +75,7 @@ add_library(daybook_ui STATIC ${subject_sources}
   importexport/fieldmappingview.cpp importexport/fieldmappingview.h
   importexport/importdialog.cpp importexport/importdialog.h
   importexport/importresultview.cpp importexport/importresultview.h
+  importexport/rowchoicebar.cpp importexport/rowchoicebar.h
   inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
   inspector/faultbanner.cpp inspector/faultbanner.h
   inspector/inspectordock.cpp inspector/inspectordock.h

@@ -72,6 +72,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
         m_options.tables = numbers;
         m_options.skippedTables.clear();
         m_options.trackers.clear();
+        m_options.rows.clear();
         resetPairs();
         requestPreview();
     });
@@ -81,8 +82,17 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
             m_options.confirmsPairs = true;
         requestPreview();
     });
+    connect(m_result, &ImportResultView::transfersRejected, this, [this](const QList<qint64> &numbers) {
+        m_options.rejectedTransfers = numbers;
+        if (m_options.confirmsTransfers.has_value())
+            m_options.confirmsTransfers = true;
+        requestPreview();
+    });
+    connect(m_result, &ImportResultView::optionsChosen, this, &ImportDialog::chooseForRows);
     for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
-        connect(checkBox, &QCheckBox::clicked, this, [this] {
+        connect(checkBox, &QCheckBox::clicked, this, [this, checkBox] {
+            if (checkBox == m_useSavedProfile) // The rows can have other numbers now.
+                m_options.rows.clear();
             resetPairs();
             requestPreview();
         });
@@ -216,6 +226,10 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
 {
     if (m_state != State::Scanning && m_state != State::Ready)
         return;
+    if (name == u"row") {
+        chooseForRows(name, {value});
+        return;
+    }
     if (name == u"separator") { // The file has other columns now.
         m_options.columns.clear();
         m_options.fields.clear();
@@ -228,14 +242,47 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
         m_options.overruledChecks &= ImportOptions::Balance;
         m_options.similarRows.reset();
         m_options.receipts.clear();
-        m_options.transfers.clear();
         m_options.otherReceipts.reset();
     }
-    if (!QStringList{u"pairs"_s, u"income"_s, u"refund"_s, u"transfer"_s, u"received"_s, u"allow"_s}.contains(
-            name))
+    if (!u"pairs transfers income refund received allow"_s.split(u' ').contains(name)) {
         resetPairs();
+        if (name != u"similar") // The rows can have other numbers now.
+            m_options.rows.clear();
+    }
     std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
     requestPreview();
+}
+
+void ImportDialog::chooseForRows(const QString &name, const QStringList &values)
+{
+    const ImportOptions before = m_options;
+    for (const QString &value : values)
+        std::ignore = m_options.set(name, value);
+    if (m_options != before && (m_state == State::Scanning || m_state == State::Ready))
+        requestPreview();
+}
+
+/// Withdraws each confirmation for which \p report has a pair that the user has not seen, as after a decision
+/// on a row. \returns true if the preview must be repeated.
+bool ImportDialog::reopenQuestions(const ImportReport &report)
+{
+    const auto reopen = [](std::optional<bool> &isConfirmed, const QList<ImportPair> &pairs,
+                           const QList<ImportPair> &seen) {
+        QSet<QString> texts;
+        for (const ImportPair &pair : seen)
+            texts += pair.rowText + pair.entryText;
+        const auto isNew = [&texts](const ImportPair &pair) {
+            return !texts.contains(pair.rowText + pair.entryText);
+        };
+        if (isConfirmed != true || std::ranges::none_of(pairs, isNew))
+            return false;
+        isConfirmed.reset();
+        return true;
+    };
+    QList<ImportPair> sides = report.transfers;
+    sides.removeIf([](const ImportPair &pair) { return !pair.isOtherSide; });
+    const bool hasNewPair = reopen(m_options.confirmsPairs, report.pairs, m_report.pairs);
+    return reopen(m_options.confirmsTransfers, sides, m_report.transfers) || hasNewPair;
 }
 
 /// Discards the answers about pairs, because the next preview can have other pairs.
@@ -243,6 +290,8 @@ void ImportDialog::resetPairs()
 {
     m_options.confirmsPairs.reset();
     m_options.rejectedPairs.clear();
+    m_options.confirmsTransfers.reset();
+    m_options.rejectedTransfers.clear();
 }
 
 void ImportDialog::requestPreview()
@@ -250,6 +299,7 @@ void ImportDialog::requestPreview()
     setState(State::Scanning);
     if (const auto stamp = fileStamp(m_path); std::exchange(m_fileStamp, stamp) != stamp) {
         m_report.source.reset();
+        m_options.rows.clear();
         resetPairs();
     }
     Q_EMIT importRequested(previewRequest());
@@ -282,7 +332,7 @@ void ImportDialog::setReport(const ImportReport &report)
     const bool wasImporting = m_state == State::Importing;
     if (wasImporting && !report.isWriteRequested)
         return; // A late result of an earlier preview.
-    if (wasImporting && report.isCanceled && report.importedCount() == 0) {
+    if (wasImporting ? report.isCanceled && report.importedCount() == 0 : reopenQuestions(report)) {
         requestPreview();
         return;
     }
@@ -320,7 +370,8 @@ void ImportDialog::setState(State state)
     m_progress->setVisible(state == State::Scanning || state == State::Importing);
     m_progress->setRange(0, 0);
     // The user can start the import only after its preview is complete.
-    m_importButton->setEnabled(state == State::Ready && m_report.importedCount() > 0);
+    m_importButton->setEnabled(state == State::Ready && !m_report.question &&
+                               m_report.importedCount() + m_report.newlyLeftOut > 0);
     m_importButton->setVisible(state != State::Finished);
     if (state == State::Finished)
         m_closeButton->setDefault(true); // The previous default button is now hidden.
@@ -419,6 +470,14 @@ QString ImportDialog::summaryText() const
         else
             sentences << tr("%Ln entry(s) can be updated.", nullptr, changed);
     }
+    QSet<qint64> transfers;
+    for (const ImportPair &pair : report.transfers) {
+        if (!pair.isRejected)
+            transfers += pair.number;
+    }
+    if (!transfers.isEmpty())
+        sentences << tr("%Ln row(s) count neither as spending nor as income; see the Transfers tab.", nullptr,
+                        static_cast<int>(transfers.size()));
     if (report.labeled > 0)
         sentences << tr("%Ln entry(s) get the label that their payee had last time.", nullptr,
                         static_cast<int>(report.labeled));
@@ -475,6 +534,8 @@ void ImportDialog::showQuestion(const ImportQuestion &question)
         sentences += tr("Choose it in the list of fields.");
     else if (question.topic == Topic::Pairs)
         sentences += tr("Uncheck the pairs that are different payments.");
+    else if (question.topic == Topic::Transfers)
+        sentences += tr("Uncheck the rows that are no transfers.");
     QStringList answers;
     // The list of fields has the columns, but neither the times between them nor another tracker.
     static const QRegularExpression columns(uR"(=[\d./,]+\z)"_s);

@@ -59,6 +59,8 @@ private:
     void setupDestinations();
     void chooseDestination(const QString &text);
     void chooseOption(const QString &name, const QString &value);
+    void chooseForRows(const QString &name, const QStringList &values);
+    bool reopenQuestions(const ImportReport &report);
     void resetPairs();
     void startImport();
     void setState(State state);

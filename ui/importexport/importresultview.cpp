@@ -5,6 +5,7 @@
 #include "sync/internal/widgets/placeholderlabel.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
+#include "ui/importexport/rowchoicebar.h"
 #include "ui/presentation/entrytext.h"
 
 #include <QHeaderView>
@@ -42,6 +43,10 @@ QStringList textFieldNames()
 /// Names the values if there are several. Includes those for which \p tracker has no field yet.
 QString previewValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
+    if (const auto payment = paymentOf(tracker, entry); payment && payment->kind == PaymentKind::Transfer)
+        return (payment->isReceived ? ImportResultView::tr("Transfer, %1 received")
+                                    : ImportResultView::tr("Transfer, %1 sent"))
+            .arg(formatQuantity(*tracker.spendingField(), {payment->amount, payment->currency}, locale));
     const EntryValues undefined = tracker.undefinedValues(entry);
     if (tracker.fields.size() == 1 && undefined.isEmpty())
         return formatValues(tracker, entry, locale);
@@ -55,32 +60,55 @@ QString previewValues(const Tracker &tracker, const EntryFields &entry, const QL
     return values.join(u" · "_s);
 }
 
+constexpr int isOtherSideRole = Qt::UserRole + 1;
+
+/// Returns the ImportPair::number of the unchecked items in \p list that have \p isOtherSide.
+QList<qint64> uncheckedNumbers(const QTreeWidget &list, bool isOtherSide)
+{
+    QList<qint64> numbers;
+    for (int i = 0; i < list.topLevelItemCount(); ++i) {
+        const QTreeWidgetItem *item = list.topLevelItem(i);
+        if (item->checkState(0) == Qt::Unchecked && item->data(0, isOtherSideRole).toBool() == isOtherSide)
+            numbers += item->data(0, Qt::UserRole).toLongLong();
+    }
+    return numbers;
+}
+
 } // namespace
 
 ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
     : QTabWidget(parent),
-      m_trackers(trackers)
+      m_trackers(trackers),
+      m_choices(new RowChoiceBar)
 {
     setAccessibleName(tr("Result of the import"));
     QStringList titles = {fieldTitle(u"time"_s), fieldTitle(u"tracker"_s), fieldTitle(u"values"_s)};
     for (const QString &name : textFieldNames())
         titles += fieldTitle(name);
     m_entryList = addList(tr("Entries"), u"entryList"_s, titles);
+    m_entryList->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_tableList = addList(tr("Tables"), u"tableList"_s, {tr("Table"), tr("Rows")});
     m_skippedList = addList(tr("Skipped"), u"skippedList"_s, {tr("Line"), tr("Reason"), tr("Content")});
     m_pairList = addList(tr("Pairs"), u"pairList"_s, {tr("Line"), tr("In the File"), tr("In Daybook")});
     setTabVisible(indexOf(m_pairList), false);
+    m_transferList =
+        addList(tr("Transfers"), u"transferList"_s, {tr("Line"), tr("In the File"), tr("Reason")});
+    setTabVisible(indexOf(m_transferList), false);
     m_noticeList = addList(tr("Notices"), u"noticeList"_s, {tr("Notice")});
     m_noticeList->setHeaderHidden(true);
     setTabVisible(indexOf(m_noticeList), false);
-    connect(m_pairList, &QTreeWidget::itemChanged, this, [this] {
-        QList<qint64> numbers;
-        for (int i = 0; i < m_pairList->topLevelItemCount(); ++i) {
-            if (const QTreeWidgetItem *item = m_pairList->topLevelItem(i);
-                item->checkState(0) == Qt::Unchecked)
-                numbers += item->data(0, Qt::UserRole).toLongLong();
-        }
-        Q_EMIT pairsRejected(numbers);
+    setCornerWidget(m_choices);
+    connect(m_choices, &RowChoiceBar::optionsChosen, this, &ImportResultView::optionsChosen);
+    connect(m_entryList, &QTreeWidget::itemSelectionChanged, this, &ImportResultView::showSelectedRows);
+    connect(this, &QTabWidget::currentChanged, this, &ImportResultView::showSelectedRows);
+    connect(m_pairList, &QTreeWidget::itemChanged, this,
+            [this] { Q_EMIT pairsRejected(uncheckedNumbers(*m_pairList, false)); });
+    connect(m_transferList, &QTreeWidget::itemChanged, this, [this](const QTreeWidgetItem *item) {
+        const QString action = item->checkState(0) == Qt::Checked ? u"=transfer"_s : u"=payment"_s;
+        if (item->data(0, isOtherSideRole).toBool())
+            Q_EMIT transfersRejected(uncheckedNumbers(*m_transferList, true));
+        else
+            Q_EMIT optionsChosen(u"row"_s, {item->data(0, Qt::UserRole).toString() + action});
     });
     connect(m_tableList, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem *changed) {
         QStringList numbers;
@@ -120,9 +148,14 @@ void ImportResultView::setReport(const ImportReport &report)
     m_entryPlaceholder->setText(isComplete ? tr("No new entries") : QString());
     m_skippedPlaceholder->setText(isComplete ? tr("Nothing is skipped") : QString());
     showEntries(report);
+    m_choices->setLabels(report.labels);
+    showSelectedRows();
     showTables(report.tables);
     showSkipped(report);
-    showPairs(report.pairs);
+    showPairs(m_pairList, report.pairs, tr("Pairs (%L1 of %L2)"));
+    showPairs(m_transferList, report.transfers, tr("Transfers (%L1 of %L2)"));
+    if (report.question && report.question->topic == ImportQuestion::Topic::Transfers)
+        setCurrentWidget(m_transferList);
     if (report.question && report.question->topic == ImportQuestion::Topic::Pairs)
         setCurrentWidget(m_pairList);
     if (report.question)
@@ -131,7 +164,7 @@ void ImportResultView::setReport(const ImportReport &report)
         setTabText(indexOf(m_entryList), tr("Entries (%L1)").arg(report.added + report.changed));
 }
 
-/// Keeps the list and its position if the entries are unchanged, as they are when an import ends.
+/// Keeps the position and the selection if the rows are the same, as they are after a decision on a row.
 void ImportResultView::showEntries(const ImportReport &report)
 {
     QHash<RecordId, Tracker> planned;
@@ -139,21 +172,51 @@ void ImportResultView::showEntries(const ImportReport &report)
         planned.insert(tracker.id, tracker);
     for (const ImportSeries &series : report.series)
         planned.insert(series.tracker.id, series.tracker);
-    if (report.preview == m_shownEntries && planned == m_shownTrackers)
+    if (report.preview == m_shownEntries && report.previewRows == m_shownRows && planned == m_shownTrackers)
         return;
+    if (report.preview.size() != m_shownEntries.size())
+        m_entryList->clear();
     m_shownEntries = report.preview;
+    m_shownRows = report.previewRows;
     m_shownTrackers = planned;
-    m_entryList->clear();
-    for (const EntryFields &entry : report.preview) {
+    for (int i = 0; i < report.preview.size(); ++i) {
+        const EntryFields &entry = report.preview[i];
+        const bool isLeftOut = m_shownRows.value(i).isLeftOut;
         const Tracker tracker = planned.value(entry.trackerId, m_trackers.forId(entry.trackerId));
-        const Fields fields = entry;
-        QStringList cells = {recordedAtText(entryCollection(), fields, locale()), tracker.title(),
+        Fields fields = entry;
+        if (!entry.parts.isEmpty())
+            fields.set(u"label"_s, entry.parts.keys().join(u" + "_s));
+        QStringList cells = {recordedAtText(entryCollection(), fields, locale()),
+                             isLeftOut ? tr("Left out") : tracker.title(),
                              previewValues(tracker, entry, locale())};
         for (const QString &name : textFieldNames())
             cells += noteExcerpt(formatFieldValue(fields.value(name), locale())).simplified();
-        auto *item = new QTreeWidgetItem(m_entryList, cells);
+        QTreeWidgetItem *item = m_entryList->topLevelItem(i);
+        if (!item)
+            item = new QTreeWidgetItem;
+        QFont font = m_entryList->font();
+        font.setStrikeOut(true);
+        for (int column = 0; column < cells.size(); ++column) {
+            item->setText(column, cells[column]);
+            item->setData(column, Qt::FontRole, isLeftOut && column != 1 ? QVariant(font) : QVariant());
+        }
         item->setToolTip(item->columnCount() - 1, plainToolTip(noteExcerpt(entry.note)));
+        if (!item->treeWidget())
+            m_entryList->addTopLevelItem(item);
     }
+}
+
+void ImportResultView::showSelectedRows()
+{
+    QList<RowChoiceBar::Row> rows;
+    for (int i = 0; i < std::min<qsizetype>(m_shownRows.size(), m_entryList->topLevelItemCount()); ++i) {
+        const EntryFields &entry = m_shownEntries.at(i);
+        if (m_entryList->topLevelItem(i)->isSelected())
+            rows.append({m_shownRows.at(i), entry,
+                         paymentOf(m_shownTrackers.value(entry.trackerId), entry).has_value()});
+    }
+    m_choices->setRows(rows);
+    m_choices->setVisible(currentWidget() == m_entryList && !m_shownRows.isEmpty());
 }
 
 /// Reuses the items, so that the list keeps its position.
@@ -177,28 +240,37 @@ void ImportResultView::showTables(const QList<ImportTable> &tables)
     setTabVisible(tab, tables.size() > 1);
 }
 
-/// Reuses the items like showTables().
-void ImportResultView::showPairs(const QList<ImportPair> &pairs)
+/// Reuses the items like showTables(). \p title has placeholders for the accepted pairs and for all pairs.
+void ImportResultView::showPairs(QTreeWidget *list, const QList<ImportPair> &pairs, const QString &title)
 {
-    const QSignalBlocker blocker(m_pairList);
-    if (m_pairList->topLevelItemCount() != pairs.size())
-        m_pairList->clear();
+    const QSignalBlocker blocker(list);
+    if (list->topLevelItemCount() != pairs.size())
+        list->clear();
     for (int i = 0; i < pairs.size(); ++i) {
         const ImportPair &pair = pairs[i];
-        QTreeWidgetItem *item = m_pairList->topLevelItem(i);
+        QTreeWidgetItem *item = list->topLevelItem(i);
         if (!item)
-            item = new QTreeWidgetItem(m_pairList);
+            item = new QTreeWidgetItem(list);
         item->setText(0, QString::number(pair.line));
         item->setText(1, pair.rowText);
-        item->setText(2, pair.isDueItem ? tr("Due: %1").arg(pair.entryText) : pair.entryText);
+        item->setText(2, partnerText(list, pair));
         item->setData(0, Qt::UserRole, pair.number);
+        item->setData(0, isOtherSideRole, pair.isOtherSide);
         item->setCheckState(0, pair.isRejected ? Qt::Unchecked : Qt::Checked);
     }
-    const int tab = indexOf(m_pairList);
-    setTabText(tab, tr("Pairs (%L1 of %L2)")
-                        .arg(std::ranges::count(pairs, false, &ImportPair::isRejected))
-                        .arg(pairs.size()));
+    const int tab = indexOf(list);
+    setTabText(tab, title.arg(std::ranges::count(pairs, false, &ImportPair::isRejected)).arg(pairs.size()));
     setTabVisible(tab, !pairs.isEmpty());
+}
+
+QString ImportResultView::partnerText(const QTreeWidget *list, const ImportPair &pair) const
+{
+    if (list == m_pairList)
+        return pair.isDueItem ? tr("Due: %1").arg(pair.entryText) : pair.entryText;
+    if (pair.isOtherSide)
+        return tr("Other side: %1").arg(pair.entryText);
+    return pair.entryText.isEmpty() ? tr("You have marked it")
+                                    : tr("Same counterparty: %1").arg(pair.entryText);
 }
 
 void ImportResultView::showSkipped(const ImportReport &report)
@@ -255,6 +327,7 @@ QString ImportResultView::reasonText(const SkippedRow &row)
     case NoValues: return tr("No values");
     case FailedPayment: return tr("Failed, canceled or pending payment");
     case Filtered: return tr("Excluded by the profile");
+    case LeftOut: return tr("Left out");
     case Existing: return tr("Already exists");
     case Different: return tr("Differs from the stored entry, not applied");
     case Deleted: return tr("Deleted after an earlier import");
@@ -266,6 +339,8 @@ void ImportResultView::setEditable(bool isEditable)
 {
     m_tableList->setEnabled(isEditable);
     m_pairList->setEnabled(isEditable);
+    m_transferList->setEnabled(isEditable);
+    m_choices->setEnabled(isEditable);
 }
 
 } // namespace daybook
