@@ -791,6 +791,13 @@
             <numerusform>%Ln entries get the label that their payee had last time.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln row(s) count neither as spending nor as income; see the Transfers tab.</source>
+        <translation>
+            <numerusform>%Ln row counts neither as spending nor as income; see the Transfers tab.</numerusform>
+            <numerusform>%Ln rows count neither as spending nor as income; see the Transfers tab.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
