@@ -110,6 +110,73 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>AdvanceText</name>
+    <message>
+        <source>To compare the advance with the cost, add readings of two days in the billing year.</source>
+        <translation>선납금과 비용을 비교하려면 정산 연도 내의 서로 다른 두 날짜의 지침을 추가하세요.</translation>
+    </message>
+    <message>
+        <source>To compare the advance with the cost, enter the prices for the whole billing year, in the currency of the advance.</source>
+        <translation>선납금과 비용을 비교하려면 정산 연도 전체의 요금을 선납금과 같은 통화로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The advance is not compared with the cost, because the consumption of some days is unknown.</source>
+        <translation>일부 날짜의 사용량을 알 수 없어 선납금과 비용을 비교하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A forecast needs last year’s readings, or last year’s total from the bill.</source>
+        <translation>예측하려면 작년 지침이나 작년 청구서의 총사용량이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>There is no forecast, because last year’s total does not fit this year’s readings.</source>
+        <translation>작년 총사용량이 올해 지침과 맞지 않아 예측하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A forecast needs the advance since the start of the billing year.</source>
+        <translation>예측하려면 정산 연도 시작일부터의 선납금이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>From %1 to %2, the cost is %3 and the advance for these days is %4, so you are %5 behind.</source>
+        <translation>%1부터 %2까지의 비용은 %3, 이 기간의 선납금은 %4이므로 %5 부족합니다.</translation>
+    </message>
+    <message>
+        <source>From %1 to %2, the cost is %3 and the advance for these days is %4, so you are %5 ahead.</source>
+        <translation>%1부터 %2까지의 비용은 %3, 이 기간의 선납금은 %4이므로 %5 남습니다.</translation>
+    </message>
+    <message>
+        <source>When the billing year ends on %1, expect to be about even.</source>
+        <translation>정산 연도가 끝나는 %1에는 차액이 거의 없을 것으로 예상됩니다.</translation>
+    </message>
+    <message>
+        <source>When the billing year ends on %1, expect to pay about %2 more.</source>
+        <translation>정산 연도가 끝나는 %1에는 약 %2의 추가 납부가 예상됩니다.</translation>
+    </message>
+    <message>
+        <source>When the billing year ends on %1, expect a refund of about %2.</source>
+        <translation>정산 연도가 끝나는 %1에는 약 %2의 환급이 예상됩니다.</translation>
+    </message>
+    <message>
+        <source>An advance of %1 from %2 would cover the cost.</source>
+        <translation>%2부터 매월 %1씩 선납하면 비용을 충당할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>An advance of %1 would cover such a year.</source>
+        <translation>매월 %1씩 선납하면 이와 같은 한 해의 비용을 충당할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>This assumes that you use %1 in the whole year, as on last year’s bill; your readings show %2 so far.</source>
+        <translation>작년 청구서와 같이 한 해 동안 %1만큼 사용한다고 가정한 결과이며, 지금까지의 사용량은 %2입니다.</translation>
+    </message>
+    <message>
+        <source>This assumes that the remaining months are like last year’s readings for the same months.</source>
+        <translation>남은 달의 사용량이 작년 같은 달의 지침과 같다고 가정한 결과입니다.</translation>
+    </message>
+    <message>
+        <source>It includes no further feed-in.</source>
+        <translation>앞으로의 역송량은 포함하지 않습니다.</translation>
+    </message>
+</context>
+<context>
     <name>AppointmentPages</name>
     <message>
         <source>%1: %2</source>
@@ -293,6 +360,35 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Requires a newer version of %1</source>
         <translation>더 새로운 버전의 %1 필요</translation>
+    </message>
+</context>
+<context>
+    <name>BillingText</name>
+    <message>
+        <source>Monthly advance</source>
+        <translation>월 선납금</translation>
+    </message>
+    <message>
+        <source>Billing year</source>
+        <translation>정산 연도</translation>
+    </message>
+    <message numerus="yes">
+        <source>starts on %1, with %Ln payment(s)</source>
+        <translation>
+            <numerusform>%1 시작, %Ln회 납부</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 used</source>
+        <translation>%1 사용</translation>
+    </message>
+    <message>
+        <source>%1 fed in</source>
+        <translation>%1 역송</translation>
+    </message>
+    <message>
+        <source>Last year’s bill</source>
+        <translation>작년 청구서</translation>
     </message>
 </context>
 <context>
@@ -2470,6 +2566,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>%1: %2 in total</source>
         <translation>%1: 합계 %2</translation>
     </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln repeated entry(s).</source>
+        <translation>
+            <numerusform>중복된 기록 %Ln개는 수치에서 제외됩니다.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>GlucoseSubject</name>
@@ -2880,12 +2982,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>“%1”의 합계에는 받은 돈이 포함됩니다. 수입을 따로 표시하려면 창에서 해당 기록을 마우스 오른쪽 버튼으로 클릭하고 다음으로 표시 &gt; 수입을 선택하세요.</translation>
     </message>
     <message>
-        <source>Is “%1” income, a refund that reduces your spending, or a transfer from your own account, which is skipped?</source>
-        <translation>“%1”은(는) 수입입니까, 지출을 줄이는 환불입니까, 아니면 건너뛸 본인 계좌 간 이체입니까?</translation>
-    </message>
-    <message>
         <source>Transfer</source>
         <translation>이체</translation>
+    </message>
+    <message>
+        <source>Is “%1” income, a refund that reduces your spending, or a transfer from your own account, which does not count?</source>
+        <translation>“%1”은(는) 수입입니까, 지출을 줄이는 환불입니까, 아니면 집계되지 않는 본인 계좌 간 이체입니까?</translation>
     </message>
 </context>
 <context>
@@ -3656,6 +3758,30 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Count the selected entries neither as spending nor as income</source>
         <translation>선택한 기록을 지출에도 수입에도 포함하지 않습니다</translation>
     </message>
+    <message>
+        <source>Rename &amp;Label…</source>
+        <translation>라벨 이름 바꾸기(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Rename a label in the whole tracker, or merge two labels</source>
+        <translation>트래커 전체에서 라벨 이름을 바꾸거나 두 라벨을 병합합니다</translation>
+    </message>
+    <message>
+        <source>Ad&amp;vance…</source>
+        <translation>선납금(&amp;V)…</translation>
+    </message>
+    <message>
+        <source>Compare the monthly payments with the cost</source>
+        <translation>월 납부액과 비용 비교</translation>
+    </message>
+    <message>
+        <source>Labels by &amp;Month</source>
+        <translation>월별 라벨(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Show the spending of the year instead of the chart and the entries</source>
+        <translation>차트와 기록 대신 한 해의 지출을 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>MeterSubject</name>
@@ -3704,16 +3830,32 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>%1년 예상 비용</translation>
     </message>
     <message>
-        <source>forecast for the whole year</source>
-        <translation>연간 예상치</translation>
-    </message>
-    <message>
         <source>Cost: %1</source>
         <translation>요금: %1</translation>
     </message>
     <message>
         <source>%1 · last reading %2</source>
         <translation>%1 · 마지막 검침 %2</translation>
+    </message>
+    <message>
+        <source>from last year’s readings</source>
+        <translation>작년 지침 기준</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>사용량</translation>
+    </message>
+    <message>
+        <source>Fed in</source>
+        <translation>역송량</translation>
+    </message>
+    <message>
+        <source>%1 used</source>
+        <translation>%1 사용</translation>
+    </message>
+    <message>
+        <source>%1 fed in</source>
+        <translation>%1 역송</translation>
     </message>
 </context>
 <context>
@@ -3801,6 +3943,35 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>“%1” is not a day of the month. Enter a number from 1 to 31.</source>
         <translation>“%1”은(는) 올바른 날이 아닙니다. 1부터 31까지의 숫자를 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>MonthlySpendingText</name>
+    <message>
+        <source>In %1 for %2, compared with %3</source>
+        <extracomment>A currency and two ranges of days</extracomment>
+        <translation>단위: %1, 기간: %2, 비교 기간: %3</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>No label</source>
+        <translation>라벨 없음</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <extracomment>The last day of a part of a year</extracomment>
+        <translation>%1까지</translation>
+    </message>
+    <message>
+        <source>Labels by Month</source>
+        <translation>월별 라벨</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
     </message>
 </context>
 <context>
@@ -3907,6 +4078,37 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>PaymentReview</name>
+    <message>
+        <source>“%1” still counts, but may be the other side of a skipped transfer. If it is, mark it as a transfer.</source>
+        <translation>“%1” 기록은 계속 집계되지만 건너뛴 이체의 반대쪽일 수 있습니다. 그렇다면 이체로 표시하세요.</translation>
+    </message>
+    <message>
+        <source>Rows whose amount has left or reached another of your accounts: %L1. If these are transfers, neither side counts as spending or income.</source>
+        <translation>같은 금액이 본인의 다른 계좌에서 나가거나 들어온 행: %L1개. 이체라면 양쪽 모두 지출이나 수입으로 집계되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Confirm Transfers</source>
+        <translation>이체 확정</translation>
+    </message>
+    <message>
+        <source>Keep as Payments</source>
+        <translation>결제로 유지</translation>
+    </message>
+    <message>
+        <source>Rows that are skipped as transfers: %L1 sent, %L2 received.</source>
+        <translation>이체로 건너뛰는 행: 출금 %L1개, 입금 %L2개.</translation>
+    </message>
+    <message>
+        <source>No new row has the words “%1”, so none is skipped as a transfer.</source>
+        <translation>“%1” 단어가 있는 새 행이 없어 이체로 건너뛰는 행이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Rows that keep the label of the file, although their payee had another label last time: %L1. To use your own labels, do not import the column of labels.</source>
+        <translation>거래처의 지난번 라벨과 다르지만 파일의 라벨을 유지하는 행: %L1개. 직접 지정한 라벨을 사용하려면 라벨 열을 가져오지 마세요.</translation>
+    </message>
+</context>
+<context>
     <name>Plausibility</name>
     <message>
         <source>%1 is below the previous reading, %2. Is it correct?</source>
@@ -3967,6 +4169,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Another entry for this payment has been deleted. Does the payment count?</source>
         <translation>이 결제의 다른 기록이 삭제되었습니다. 이 결제를 집계에 포함하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>A fill-up of %1 is already recorded for %2, so this one does not count. Is it another purchase?</source>
+        <translation>%2에 %1 주유가 이미 기록되어 있어 이 기록은 집계되지 않습니다. 별도의 주유입니까?</translation>
     </message>
 </context>
 <context>
@@ -4452,6 +4658,45 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>RegisterSetup</name>
+    <message>
+        <source>Day</source>
+        <translation>주간</translation>
+    </message>
+    <message>
+        <source>Reading</source>
+        <translation>지침</translation>
+    </message>
+    <message>
+        <source>Night</source>
+        <translation>야간</translation>
+    </message>
+    <message>
+        <source>Feed-in</source>
+        <translation>역송</translation>
+    </message>
+    <message>
+        <source>One rate</source>
+        <translation>단일 요금</translation>
+    </message>
+    <message>
+        <source>Day and night</source>
+        <translation>주간과 야간</translation>
+    </message>
+    <message>
+        <source>One rate and feed-in</source>
+        <translation>단일 요금과 역송</translation>
+    </message>
+    <message>
+        <source>Day, night and feed-in</source>
+        <translation>주간, 야간과 역송</translation>
+    </message>
+    <message>
+        <source>The meter counts</source>
+        <translation>계량 항목</translation>
+    </message>
+</context>
+<context>
     <name>ReportDocument</name>
     <message>
         <source>The report could not be printed. Check the printer, or save a PDF instead.</source>
@@ -4724,6 +4969,26 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>RowFigureText</name>
+    <message>
+        <source>%1 since last</source>
+        <extracomment>The column for the rise of a meter, whose name is %1</extracomment>
+        <translation>%1 증가량</translation>
+    </message>
+    <message>
+        <source>Fed in</source>
+        <translation>역송량</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>사용량</translation>
+    </message>
+    <message>
+        <source>%1 used</source>
+        <translation>%1 사용</translation>
+    </message>
+</context>
+<context>
     <name>RowMatcher</name>
     <message>
         <source>%1 Rows that resemble an existing entry: %L2.</source>
@@ -4794,12 +5059,24 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>0과 1 이외의 숫자 건너뛰기</translation>
     </message>
     <message>
-        <source>Rows that keep the label of the file, although their payee had another label last time: %L1. To use your own labels, do not import the column of labels.</source>
-        <translation>거래처의 지난번 라벨과 다르지만 파일의 라벨을 유지하는 행: %L1개. 직접 지정한 라벨을 사용하려면 라벨 열을 가져오지 마세요.</translation>
-    </message>
-    <message>
         <source>The tracker “%1” already has many values of “%2”.</source>
         <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
+    </message>
+    <message>
+        <source>%2, combined from %L1 entries</source>
+        <translation>%2, 기록 %L1개를 합침</translation>
+    </message>
+    <message>
+        <source>The file has no row %1. Preview the import to see the rows.</source>
+        <translation>파일에 %1번 행이 없습니다. 가져오기를 미리 보고 행을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Row %1 is not a payment, so it cannot be a transfer.</source>
+        <translation>%1번 행은 결제가 아니므로 이체가 될 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Row %1 has an entry already, which stays as it is.</source>
+        <translation>%1번 행은 이미 기록이 있으며 그대로 유지됩니다.</translation>
     </message>
 </context>
 <context>
@@ -5966,6 +6243,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Imported file</source>
         <translation>가져온 파일</translation>
     </message>
+    <message>
+        <source>New name of the label “%1”</source>
+        <translation>“%1” 라벨의 새 이름</translation>
+    </message>
 </context>
 <context>
     <name>UtilitySubject</name>
@@ -6004,6 +6285,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Water</source>
         <translation>수도</translation>
+    </message>
+    <message>
+        <source>Night price per %1</source>
+        <translation>%1당 야간 요금</translation>
+    </message>
+    <message>
+        <source>Credit per %1 fed in</source>
+        <translation>역송 %1당 보상금</translation>
     </message>
 </context>
 <context>
@@ -6450,6 +6739,77 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>A phone does not trust the server’s own certificate, so its browser warns, and the page cannot start offline. %1</source>
         <translation>휴대전화는 서버의 자체 인증서를 신뢰하지 않으므로 브라우저에 경고가 표시되고 페이지를 오프라인에서 시작할 수 없습니다. %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::AdvanceDialog</name>
+    <message>
+        <source>Advance</source>
+        <translation>선납금</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Each advance applies from its first payment until the next one. To remove an advance, clear it. The cost is complete only if the prices include the standing charge.</source>
+        <translation>각 선납금은 첫 납부일부터 다음 선납금 전까지 적용됩니다. 선납금을 제거하려면 금액을 지우세요. 요금에 기본요금이 포함되어야 비용이 정확합니다.</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>시작일</translation>
+    </message>
+    <message>
+        <source>Monthly advance</source>
+        <translation>월 선납금</translation>
+    </message>
+    <message>
+        <source>&amp;Add Advance</source>
+        <translation>선납금 추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Add an advance from a later date</source>
+        <translation>이후 날짜부터 적용할 선납금 추가</translation>
+    </message>
+    <message>
+        <source>With fewer than 12 payments, the first months of the billing year have none.</source>
+        <translation>납부 횟수가 12회보다 적으면 정산 연도의 처음 몇 달에는 납부가 없습니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Billing year starts:</source>
+        <translation>정산 연도 시작일(&amp;B):</translation>
+    </message>
+    <message>
+        <source>&amp;Payments per year:</source>
+        <translation>연간 납부 횟수(&amp;P):</translation>
+    </message>
+    <message>
+        <source>Without last year’s readings, a forecast needs the total from last year’s bill.</source>
+        <translation>작년 지침이 없으면 예측에 작년 청구서의 총사용량이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Used last year:</source>
+        <translation>작년 사용량(&amp;U):</translation>
+    </message>
+    <message>
+        <source>&amp;Fed in last year:</source>
+        <translation>작년 역송량(&amp;F):</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>처음부터</translation>
+    </message>
+    <message>
+        <source>Enter the amount that you pay, without a minus sign.</source>
+        <translation>납부하는 금액을 빼기 기호 없이 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Another advance starts on this day. Choose a different date.</source>
+        <translation>이날 시작하는 다른 선납금이 있습니다. 다른 날짜를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the total without a minus sign.</source>
+        <translation>총량을 빼기 기호 없이 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -8400,14 +8760,6 @@ Write above and press Ctrl+Enter.</source>
         <translation>지난 날짜 입력, 비교 등</translation>
     </message>
     <message>
-        <source>Label of the entries to show</source>
-        <translation>표시할 기록의 라벨</translation>
-    </message>
-    <message>
-        <source>All Labels</source>
-        <translation>모든 라벨</translation>
-    </message>
-    <message>
         <source>Show All</source>
         <translation>모두 표시</translation>
     </message>
@@ -9151,6 +9503,16 @@ Write above and press Ctrl+Enter.</source>
         <source>Choose it in the list of fields.</source>
         <translation>필드 목록에서 열을 선택하세요.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln row(s) count neither as spending nor as income; see the Transfers tab.</source>
+        <translation>
+            <numerusform>행 %Ln개는 지출이나 수입으로 집계되지 않습니다. 이체 탭을 확인하세요.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Uncheck the rows that are no transfers.</source>
+        <translation>이체가 아닌 행은 선택을 해제하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
@@ -9385,6 +9747,38 @@ Write above and press Ctrl+Enter.</source>
         <source>Differs from the stored entry, not applied</source>
         <translation>저장된 기록과 달라 적용하지 않음</translation>
     </message>
+    <message>
+        <source>Transfer, %1 received</source>
+        <translation>이체, %1 입금</translation>
+    </message>
+    <message>
+        <source>Transfer, %1 sent</source>
+        <translation>이체, %1 출금</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>이체</translation>
+    </message>
+    <message>
+        <source>Transfers (%L1 of %L2)</source>
+        <translation>이체(%L2개 중 %L1개)</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>제외됨</translation>
+    </message>
+    <message>
+        <source>Other side: %1</source>
+        <translation>반대쪽: %1</translation>
+    </message>
+    <message>
+        <source>You have marked it</source>
+        <translation>직접 표시함</translation>
+    </message>
+    <message>
+        <source>Same counterparty: %1</source>
+        <translation>같은 거래처: %1</translation>
+    </message>
 </context>
 <context>
     <name>daybook::InlineMessage</name>
@@ -9498,6 +9892,76 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>“%1” has two budgets. Clear the amount of one of them.</source>
         <translation>“%1”의 예산이 두 개입니다. 둘 중 하나의 금액을 비우세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::LabelFilterBox</name>
+    <message>
+        <source>Label of the entries to show</source>
+        <translation>표시할 기록의 라벨</translation>
+    </message>
+    <message>
+        <source>All Labels</source>
+        <translation>모든 라벨</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::LabelRenameDialog</name>
+    <message>
+        <source>Rename Label</source>
+        <translation>라벨 이름 바꾸기</translation>
+    </message>
+    <message>
+        <source>&amp;Rename</source>
+        <translation>이름 바꾸기(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Label:</source>
+        <translation>라벨(&amp;L):</translation>
+    </message>
+    <message>
+        <source>&amp;New name:</source>
+        <translation>새 이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>&amp;Budget:</source>
+        <translation>예산(&amp;B):</translation>
+    </message>
+    <message>
+        <source>This tracker has no label “%1”. Choose one from the list.</source>
+        <translation>이 트래커에는 “%1” 라벨이 없습니다. 목록에서 선택하세요.</translation>
+    </message>
+    <message>
+        <source>%1 per week</source>
+        <translation>주 %1</translation>
+    </message>
+    <message>
+        <source>%1 per month</source>
+        <translation>월 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Merge</source>
+        <translation>병합(&amp;M)</translation>
+    </message>
+    <message>
+        <source>“%1” is in use, so the two labels become one, with their entries, budgets and recurring entries.</source>
+        <translation>“%1” 라벨이 이미 있으므로 두 라벨의 기록, 예산, 반복 기록이 하나로 합쳐집니다.</translation>
+    </message>
+    <message>
+        <source>All entries, budgets and recurring entries with this label get the new name. To merge two labels, enter the other one.</source>
+        <translation>이 라벨을 사용하는 모든 기록, 예산, 반복 기록에 새 이름이 적용됩니다. 두 라벨을 병합하려면 다른 라벨을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Keep that of “%1”: %2</source>
+        <translation>“%1” 예산 유지: %2</translation>
+    </message>
+    <message>
+        <source>Add both: %1</source>
+        <translation>두 예산 합산: %1</translation>
+    </message>
+    <message>
+        <source>Enter the label to rename.</source>
+        <translation>이름을 바꿀 라벨을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -9618,6 +10082,13 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>“%1” also gets these calculated fields: %2</source>
         <translation>“%1” 트래커에 다음 계산 필드도 추가됩니다: %2</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::MonthlySpendingView</name>
+    <message>
+        <source>Spending by label and month</source>
+        <translation>라벨별 월간 지출</translation>
     </message>
 </context>
 <context>
@@ -10622,6 +11093,29 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::RowChoiceBar</name>
+    <message>
+        <source>&amp;Transfer</source>
+        <translation>이체(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Leave o&amp;ut</source>
+        <translation>제외(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Money between your own accounts counts neither as spending nor as income</source>
+        <translation>본인 계좌 간에 옮긴 돈은 지출이나 수입으로 집계되지 않습니다</translation>
+    </message>
+    <message>
+        <source>Skip the selected rows, also in later files</source>
+        <translation>선택한 행을 이후 파일에서도 건너뜁니다</translation>
+    </message>
+    <message>
+        <source>La&amp;bel of the selected rows:</source>
+        <translation>선택한 행의 라벨(&amp;B):</translation>
+    </message>
+</context>
+<context>
     <name>daybook::RowEditor</name>
     <message>
         <source>Press Enter to save this value, or Esc to discard it.</source>
@@ -10888,6 +11382,14 @@ Last error: %2 %3</source>
     <message>
         <source>Prices…</source>
         <translation>요금…</translation>
+    </message>
+    <message>
+        <source>By Month</source>
+        <translation>월별</translation>
+    </message>
+    <message>
+        <source>Advance…</source>
+        <translation>선납금…</translation>
     </message>
 </context>
 <context>
@@ -11942,6 +12444,10 @@ Select a single entry to see its sync details.</source>
         <source>Enter the energy content as a positive number, such as %1.</source>
         <translation>열량을 %1처럼 양수로 입력하세요.</translation>
     </message>
+    <message>
+        <source>The price of feed-in is a credit, and is saved as a negative number.</source>
+        <translation>역송 요금은 보상금이므로 음수로 저장됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TimestampEdit</name>
@@ -12197,6 +12703,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Choose a template. You can adjust it afterward.</source>
         <translation>템플릿을 선택하세요. 나중에 조정할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The label “%1” is now “%2”.</source>
+        <translation>“%1” 라벨을 “%2” 라벨로 바꿨습니다.</translation>
     </message>
 </context>
 <context>
@@ -12713,6 +13223,14 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Delete</source>
         <translation>삭제</translation>
+    </message>
+    <message>
+        <source>The label “%1” was renamed to “%2”, but it is still in use.</source>
+        <translation>“%1” 라벨을 “%2” 라벨로 바꿨지만 아직 사용되고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Keep Both Labels</source>
+        <translation>두 라벨 모두 유지</translation>
     </message>
 </context>
 <context>
