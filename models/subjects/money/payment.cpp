@@ -115,10 +115,11 @@ EntryFields withEditableTransfer(const Tracker &tracker, const EntryFields &entr
     const auto payment = paymentOf(tracker, entry);
     if (!payment || payment->kind != PaymentKind::Transfer)
         return entry;
-    if (!payment->isReceived)
-        return withPaymentKind(tracker, entry, PaymentKind::Spending);
-    return withPaymentKind(tracker, entry,
-                           pairedIncomeKey(tracker) ? PaymentKind::Income : PaymentKind::Refund);
+    const PaymentKind received = pairedIncomeKey(tracker) ? PaymentKind::Income : PaymentKind::Refund;
+    EntryFields editable =
+        withPaymentKind(tracker, entry, payment->isReceived ? received : PaymentKind::Spending);
+    editable.isConfirmed = entry.isConfirmed; // The user has corrected nothing yet.
+    return editable;
 }
 
 EntryFields withPayment(const Tracker &tracker, EntryFields entry, const Payment &payment)
