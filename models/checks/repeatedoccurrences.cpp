@@ -87,7 +87,7 @@ QList<PaymentPair> matchTwoRules(const Tracker &tracker, const QList<Entry> &ent
                                                 : PaymentPair{index, found->second};
         ofNewer.erase(found);
     }
-    // A user who has added two differently named payments this often has seen both.
+    // After this many entries of two differently named rules, both are probably intended.
     constexpr int usualCount = 3;
     const EntryFields &olderEntry = older.terms.last().entry;
     const EntryFields &newerEntry = newer.terms.last().entry;

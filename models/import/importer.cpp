@@ -258,7 +258,7 @@ private:
         return {};
     }
 
-    /// Tells the other devices that the file contains the entries among \p ids.
+    /// Records for the other devices that the file contains the entries among \p ids.
     Result<void> claim(const QSet<RecordId> &ids)
     {
         if (ids.isEmpty() || m_store->account().isLocalOnly())

@@ -556,14 +556,28 @@ Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
     const auto [first, last] = std::ranges::minmax(rows, {}, dateAt);
     TRY_ASSIGN(const QList<Entry> expected,
                expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
+    if (expected.isEmpty() && m_repeatedImports.isEmpty())
+        return {};
+    TRY_ASSIGN(const TransferHistory history, TransferHistory::load(m_store, tracker));
+    const auto withTransfers = [&](const QList<qsizetype> &indexes) {
+        QList<Entry> entries = entriesOf(indexes);
+        for (qsizetype i = 0; i < entries.size(); ++i) {
+            EntryFields &row = entries[i].fields;
+            if (m_plan.options()
+                    .rows.value(indexes[i] + 1)
+                    .isTransfer.value_or(history.precedentOf(row).has_value()))
+                row = withPaymentKind(tracker, row, PaymentKind::Transfer);
+        }
+        return entries;
+    };
     if (const QList<Entry> imported = unmatched(m_repeatedImports.values()); !imported.isEmpty()) {
-        for (const auto pairs = matchImportedPayments(tracker, imported, entriesOf(rows));
+        for (const auto pairs = matchImportedPayments(tracker, imported, withTransfers(rows));
              const PaymentPair &pair : pairs)
             partners.insert(rows.at(pair.actual), {imported.at(pair.expected)});
         rows.removeIf([&partners](qsizetype i) { return partners.contains(i); });
     }
     if (const QList<Entry> typed = unmatched(expected); !typed.isEmpty()) {
-        for (const auto pairs = matchWholePayments(tracker, typed, entriesOf(rows));
+        for (const auto pairs = matchWholePayments(tracker, typed, withTransfers(rows));
              const auto &[row, payment] : pairs.asKeyValueRange())
             partners.insert(rows.at(row), payment);
     }

@@ -6,7 +6,7 @@
 
 #include <QSet>
 
-// A claim tells other devices which payments an imported file contains. See "Undo" in import.md.
+// A claim is a synced list of the payments that an imported file contains. See "Undo" in import.md.
 
 namespace daybook {
 

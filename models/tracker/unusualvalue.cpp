@@ -43,6 +43,10 @@ QString UnusualValue::question(const QLocale &locale) const
     case Reason::Implausible:
         return Plausibility::tr("%1 is an unlikely value. Is it correct?")
             .arg(formatQuantity(field, value, locale));
+    case Reason::TransferWithAmount:
+        return Plausibility::tr(
+                   "Another device has added %1 to this transfer, so it counts now. Is that correct?")
+            .arg(formatQuantity(field, value, locale));
     case Reason::UnusualPortion:
         text = Plausibility::tr("%1 is not the usual dose, %2. Is it correct?");
         break;

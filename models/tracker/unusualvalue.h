@@ -26,13 +26,14 @@ struct UnusualValue
         Implausible, ///< no person has this weight, or sleeps this long
         InFuture,
         InDistantPast,
-        UnusualPortion, ///< `adjacentValue` is the usual one
-        SamePortion,    ///< an entry at `adjacentTime` records this portion already
-        SamePayment,    ///< a bank row or a recurring entry has this payment already
-        SameFillUp,     ///< an entry at `adjacentTime` has this fuel at this odometer already
-        SameOccurrence, ///< another recurring entry records this event, which is no payment
-        DeletedPayment, ///< the row was imported although its paired entry had been deleted
-        ImportedCopy    ///< the entry was imported before its original had synced
+        TransferWithAmount, ///< Daybook 3.0 has added `value` to a transfer
+        UnusualPortion,     ///< `adjacentValue` is the usual one
+        SamePortion,        ///< an entry at `adjacentTime` records this portion already
+        SamePayment,        ///< a bank row or a recurring entry has this payment already
+        SameFillUp,         ///< an entry at `adjacentTime` has this fuel at this odometer already
+        SameOccurrence,     ///< another recurring entry records this event, which is no payment
+        DeletedPayment,     ///< the row was imported although its paired entry had been deleted
+        ImportedCopy        ///< the entry was imported before its original had synced
     };
 
     Reason reason;

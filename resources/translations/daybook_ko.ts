@@ -124,10 +124,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>일부 날짜의 사용량을 알 수 없어 선납금과 비용을 비교하지 않습니다.</translation>
     </message>
     <message>
-        <source>A forecast needs last year’s readings, or last year’s total from the bill.</source>
-        <translation>예측하려면 작년 지침이나 작년 청구서의 총사용량이 필요합니다.</translation>
-    </message>
-    <message>
         <source>There is no forecast, because last year’s total does not fit this year’s readings.</source>
         <translation>작년 총사용량이 올해 지침과 맞지 않아 예측하지 않습니다.</translation>
     </message>
@@ -174,6 +170,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>It includes no further feed-in.</source>
         <translation>앞으로의 역송량은 포함하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A forecast needs last year’s readings, or last year’s total from the bill. The readings can be at most 100 days apart, and the total must be that of the billing year before these days.</source>
+        <translation>예측하려면 작년 지침이나 작년 청구서의 총사용량이 필요합니다. 지침 간격은 100일 이하여야 하고, 총사용량은 이 기간 바로 전 청구 연도의 것이어야 합니다.</translation>
+    </message>
+    <message>
+        <source>From %1 to %2, the cost is %3, which equals the advance for these days.</source>
+        <translation>%1부터 %2까지의 요금은 %3(으)로, 이 기간의 선납금과 같습니다.</translation>
     </message>
 </context>
 <context>
@@ -4173,6 +4177,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>A fill-up of %1 is already recorded for %2, so this one does not count. Is it another purchase?</source>
         <translation>%2에 %1 주유가 이미 기록되어 있어 이 기록은 집계되지 않습니다. 별도의 주유입니까?</translation>
+    </message>
+    <message>
+        <source>Another device has added %1 to this transfer, so it counts now. Is that correct?</source>
+        <translation>다른 기기에서 이 이체에 %1을(를) 추가하여 이제 합계에 포함됩니다. 맞나요?</translation>
     </message>
 </context>
 <context>

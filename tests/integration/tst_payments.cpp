@@ -52,6 +52,37 @@ private Q_SLOTS:
             A: add Money 100 --split Food=70 --split Home=30
             A: add Money -10 --split Food=4 --split Home=6
             A: stats Money --label Home => 24.00 Income \()x");
+        row("the parts of a refund can have its sign", R"x(
+            A: add Money -20 --split Food=-15.50 --split Home
+            A: show NEWEST => Parts: Food -15.50 · Home -4.50
+            A: stats Money --label Home => -4.50 Income)x");
+        row("an unrelated row takes no part of a receipt", R"x(
+            A: add Money 30 --label Food --at 2026-02-11 --note Rewe
+            A: add Money 20 --label Home --at 2026-02-11 --note Rewe
+            file bank.csv: Date,Description,Amount (EUR)|2026-02-12,REWE 1,-50.00|2026-02-15,Luigi,-20.00
+            A: import FOLDER/bank.csv --tracker Money --accept --pairs confirm
+            A: stats Money => 70.00 Income)x");
+        row("the note distinguishes the transfers of a payee from its payments", R"x(
+            file jan.csv: Date,Payee,Memo,Amount (EUR)|2026-01-02,Bank,Cash withdrawal,-100.00|2026-01-03,Shop,Food,-30.00|2026-01-04,Shop,Cashback,-50.00|2026-01-30,Bank,Fee,-6.90
+            file feb.csv: Date,Payee,Memo,Amount (EUR)|2026-02-02,Bank,Cash withdrawal,-100.00|2026-02-03,Shop,Food,-33.00|2026-02-19,Bank,Fee,-6.90
+            A: import FOLDER/jan.csv --tracker Money --accept --row 1=transfer --row 2=payment --row 3=transfer --row 4=payment
+            sync
+            B: import FOLDER/feb.csv --tracker Money --accept
+            B: stats Money --period 2026-02 => 39.90 Income)x");
+        row("a transfer is not paired with unrelated spending", R"x(
+            A: add Money 50 --label Gift --at 2026-01-09 --note Present
+            A: add Money 50 --label Gift --at 2026-02-09 --note Flowers
+            file jan.csv: Date,Description,Amount (EUR)|2026-01-10,ATM,-50.00|2026-01-20,Other,-5.00
+            file feb.csv: Date,Description,Amount (EUR)|2026-02-10,ATM,-50.00|2026-02-20,Other,-5.00
+            A: import FOLDER/jan.csv --tracker Money --accept --row 1=transfer
+            A: import FOLDER/feb.csv --tracker Money --accept
+            A: stats Money => 110.00 Income)x");
+        row("a refund is not the other side of a purchase", R"x(
+            file a.csv: Date,Description,Amount (EUR)|2026-02-02,Groceries,-40.00|2026-02-06,Shoes,-59.99
+            file b.csv: Date,Description,Amount (EUR)|2026-02-03,Fuel,-41.00|2026-02-04,Bakery,-3.00|2026-02-09,Bigmart refund,59.99
+            A: import FOLDER/a.csv --tracker Money --accept
+            A: import FOLDER/b.csv --tracker Money --accept --set received=refund
+            A: list => ^(?!.*transfer))x");
         row("a rule repeats a transfer and a split", R"x(
             A: recurring add Money 200 --on 1 --from 2026-02-01 --as transfer --note Savings
             A: recurring add Money 950 --on 1 --from 2026-02-01 --split Rent=800 --split Heating --note Flat

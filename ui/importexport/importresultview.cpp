@@ -154,10 +154,14 @@ void ImportResultView::setReport(const ImportReport &report)
     showSkipped(report);
     showPairs(m_pairList, report.pairs, tr("Pairs (%L1 of %L2)"));
     showPairs(m_transferList, report.transfers, tr("Transfers (%L1 of %L2)"));
+    QWidget *askedList = nullptr;
     if (report.question && report.question->topic == ImportQuestion::Topic::Transfers)
-        setCurrentWidget(m_transferList);
+        askedList = m_transferList;
     if (report.question && report.question->topic == ImportQuestion::Topic::Pairs)
-        setCurrentWidget(m_pairList);
+        askedList = m_pairList;
+    // The user may work on the rows while the question is open.
+    if (std::exchange(m_askedList, askedList) != askedList && askedList)
+        setCurrentWidget(askedList);
     if (report.question)
         setTabText(indexOf(m_entryList), tr("Entries"));
     else

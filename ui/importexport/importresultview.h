@@ -53,6 +53,7 @@ private:
     QTreeWidget *m_skippedList;
     QTreeWidget *m_pairList;
     QTreeWidget *m_transferList;
+    QWidget *m_askedList = nullptr; ///< the list to which the last question referred
     QTreeWidget *m_noticeList;
     RowChoiceBar *m_choices;
     QLabel *m_entryPlaceholder;

@@ -15,7 +15,7 @@ struct FuelPurchase
     qint64 fuel = 0;
     bool isConfirmed = false;
 
-    /// Allows for one user who has rounded the numbers, or has not noted the odometer.
+    /// Tolerates rounded numbers and a missing odometer.
     bool isSameAs(const FuelPurchase &other) const
     {
         constexpr qint64 maxDistance = 5'000'000; // 5 km or miles

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// What to expect at the end of a billing year.
+/// The forecast for the end of a billing year.
 struct AdvanceOutlook
 {
     Rational cost;                 ///< of the whole year

@@ -33,7 +33,9 @@ QString advanceLackText(AdvanceBalance::Lack lack)
         return AdvanceText::tr(
             "The advance is not compared with the cost, because the consumption of some days is unknown.");
     case Basis:
-        return AdvanceText::tr("A forecast needs last year’s readings, or last year’s total from the bill.");
+        return AdvanceText::tr(
+            "A forecast needs last year’s readings, or last year’s total from the bill. The readings can be "
+            "at most 100 days apart, and the total must be that of the billing year before these days.");
     case UsableTotal:
         return AdvanceText::tr(
             "There is no forecast, because last year’s total does not fit this year’s readings.");
@@ -52,6 +54,10 @@ QString advanceComparisonText(const AdvanceBalance &balance, const QLocale &loca
         return formatCost({amount, balance.cost.currency}, locale);
     };
     const Rational surplus = inCents(balance.paid) - inCents(balance.cost.total);
+    if (surplus.sign() == 0)
+        return AdvanceText::tr("From %1 to %2, the cost is %3, which equals the advance for these days.")
+            .arg(advanceDayText(balance.days.from, locale), advanceDayText(balance.days.to, locale),
+                 money(balance.cost.total));
     const QString text =
         surplus.sign() < 0
             ? AdvanceText::tr(

@@ -4,7 +4,7 @@
 
 namespace daybook {
 
-/// What one field of a meter counts. See "Day, night and feed-in" in statistics.md.
+/// The meaning of one field of a meter. See "Day, night and feed-in" in statistics.md.
 enum class RegisterRole {
     Used,  ///< is added to the other fields with this role
     FedIn, ///< its price is a credit

@@ -8,7 +8,7 @@ namespace daybook {
 /// "Counterparties" in import.md.
 struct Counterparty
 {
-    QString words;    ///< empty if the payment names nobody
+    QString words;    ///< empty if the payment has no text
     QString accounts; ///< the accountNumbers(), separated by spaces
 
     QString key() const { return words + u'\n' + accounts; }

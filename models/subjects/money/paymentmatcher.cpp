@@ -43,6 +43,12 @@ struct MatchCandidate
     }
 
     QDate date() const { return entry->fields.recordedAt.date(); }
+    bool isTransfer() const { return payment && payment->kind == PaymentKind::Transfer; }
+    /// A withdrawal has a round amount, so only its text shows that it repeats the payment \p other.
+    bool isUnrelatedTransfer(const MatchCandidate &other) const
+    {
+        return isTransfer() && !other.isTransfer() && !words.intersects(other.words);
+    }
     qint64 outflow() const { return payment ? payment->outflow() : 0; }
 };
 
@@ -76,7 +82,7 @@ std::optional<Similarity> similarityOf(const Tracker &tracker, const MatchCandid
         const bool isEqual = haveEqualValues(tracker, a, b) && (sharesText || !a.values.isEmpty());
         return isEqual ? std::optional(ifEqual) : std::nullopt;
     }
-    if (expected.payment->currency != actual.payment->currency)
+    if (expected.payment->currency != actual.payment->currency || actual.isUnrelatedTransfer(expected))
         return {};
     const qint64 difference = std::abs(expected.outflow() - actual.outflow());
     if (difference == 0)
@@ -183,7 +189,7 @@ QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Ent
         for (auto other = byDate.lower_bound(first.date().addDays(-maxBookingDelay)); other != end; ++other) {
             const auto &[date, second] = *other;
             if (!first.payment || !second.payment || first.outflow() != second.outflow() ||
-                first.payment->currency != second.payment->currency)
+                first.payment->currency != second.payment->currency || second.isUnrelatedTransfer(first))
                 continue;
             const bool sharesText = first.words.intersects(second.words);
             possible.emplace(PairRank(sharesText ? Similarity::AmountAndText : Similarity::Amount, 0, 0,
@@ -192,6 +198,11 @@ QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Ent
         }
     }
     return bestPairs(possible);
+}
+
+bool haveCommonWord(const Tracker &tracker, const Entry &first, const Entry &second)
+{
+    return MatchCandidate(tracker, first).words.intersects(MatchCandidate(tracker, second).words);
 }
 
 EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row)
@@ -244,8 +255,13 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
     QList<Entry> recurring;
     QList<Entry> typed;
     for (const Entry &stored : entries) {
-        if (!paymentOf(tracker, stored.fields))
+        const auto payment = paymentOf(tracker, stored.fields);
+        if (!payment)
             continue;
+        if (payment->kind != PaymentKind::Transfer && stored.fields.value(transferKey))
+            repeated.insert(stored.id, {.reason = UnusualValue::Reason::TransferWithAmount,
+                                        .field = *tracker.spendingField(),
+                                        .value = {payment->amount, payment->currency}});
         Entry entry = stored;
         entry.fields.occurrence = tracker.ownOccurrence(entry.fields);
         if (entry.id.isDerived())

@@ -32,6 +32,9 @@ QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &exp
 QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Entry> &entries,
                                          const QList<Entry> &rows);
 
+/// Returns true if the notes and labels of both entries have a word in common, as matchPayments() sees them.
+bool haveCommonWord(const Tracker &tracker, const Entry &first, const Entry &second);
+
 /// Returns \p typed after the user has paired it with \p row. It gets the row's identity and values, and
 /// keeps its date, label and note.
 EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row);
@@ -40,6 +43,7 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
 std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryFields &draft,
                                             const AdjacentEntries &adjacent);
 /// Finds the payments that two offline devices have recorded in different ways, so that neither could ask.
+/// This includes a transfer to which Daybook 3.0 has added an amount.
 QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const QList<Entry> &entries);
 
 } // namespace daybook

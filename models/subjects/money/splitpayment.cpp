@@ -67,6 +67,9 @@ Result<EntryFields, SplitProblem> withParts(const Tracker &tracker, EntryFields 
                    "Only spending or a refund can be split. Enter its whole amount, or remove the parts.")};
     if (parts.size() > maxParts)
         return SplitProblem{maxParts, SplitPayment::tr("A payment can have at most %1 parts.").arg(maxParts)};
+    // The parts of a refund are negative like its amount, unless the user has omitted all signs.
+    const auto isNegative = [](const TypedPart &part) { return part.amount && *part.amount < Decimal(); };
+    const qint64 sign = payment->isReceived && std::ranges::any_of(parts, isNegative) ? -1 : 1;
     QMap<QString, qint64> amounts;
     qint64 sum = 0;
     qsizetype rest = -1;
@@ -79,8 +82,8 @@ Result<EntryFields, SplitProblem> withParts(const Tracker &tracker, EntryFields 
         if (!amount && std::exchange(rest, index) >= 0)
             return SplitProblem{
                 index, SplitPayment::tr("Enter the amount of this part. Only one part can take the rest.")};
-        amounts[spellingIn(amounts, label)] += amount.value_or(Decimal()).thousandths();
-        sum += amount.value_or(Decimal()).thousandths();
+        amounts[spellingIn(amounts, label)] += amount.value_or(Decimal()).thousandths() * sign;
+        sum += amount.value_or(Decimal()).thousandths() * sign;
     }
     const qint64 missing = payment->amount.thousandths() - sum;
     if (rest >= 0 ? missing < 0 : missing != 0) {
@@ -107,9 +110,8 @@ QList<TypedPart> typedPartsOf(const Tracker &tracker, const EntryFields &entry)
     QList<TypedPart> parts;
     if (entry.parts.isEmpty())
         return parts;
-    const Decimal amount = paymentOf(tracker, entry).value_or(Payment()).amount;
-    for (const auto shares = sharesOf(amount.thousandths(), entry.parts, entry.label);
-         const PaymentShare &share : shares)
+    const qint64 amount = paymentOf(tracker, entry).value_or(Payment()).outflow();
+    for (const auto shares = sharesOf(amount, entry.parts, entry.label); const PaymentShare &share : shares)
         parts.append({share.label, shareAmount(share.thousandths)});
     return parts;
 }
@@ -123,6 +125,8 @@ QString labelsText(const Tracker &tracker, const EntryFields &entry, const QLoca
     for (const auto parts = typedPartsOf(tracker, entry); const auto &[label, amount] : parts)
         texts += (label.isEmpty() ? SplitPayment::tr("no label") : label) + u' ' +
                  formatValue(*field, {*amount, field->unit}, locale);
+    if (!entry.label.isEmpty() && texts.size() == entry.parts.size()) // It labels no remainder.
+        texts += entry.label;
     return texts.join(u" · "_s);
 }
 

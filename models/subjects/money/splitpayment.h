@@ -10,7 +10,7 @@ namespace daybook {
 struct TypedPart
 {
     QString label;                      ///< empty for the remainder
-    std::optional<Decimal> amount = {}; ///< empty for the rest of the payment
+    std::optional<Decimal> amount = {}; ///< negative in a refund; empty for the rest of the payment
 };
 
 struct SplitProblem

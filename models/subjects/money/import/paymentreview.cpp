@@ -11,9 +11,7 @@ namespace daybook {
 
 namespace {
 
-// These limits cover years of a household, and bound the memory.
-constexpr int maxRecentPayments = 5000;
-constexpr int maxSides = 20'000;
+constexpr int maxSides = 20'000; ///< bounds the memory
 
 bool knowsSigns(const Tracker &tracker)
 {

@@ -1,5 +1,6 @@
 #include "models/subjects/money/import/transferhistory.h"
 
+#include "models/store/entrystore.h"
 #include "models/subjects/money/counterparty.h"
 #include "models/subjects/money/payment.h"
 
@@ -21,10 +22,17 @@ QStringList precedentKeys(const EntryFields &entry, bool isReceived)
     static const QRegularExpression longNumber(uR"(\b\d{7,}\b)"_s);
     const QString directed = party.key() + (isReceived ? u'<' : u'>');
     QStringList keys;
+    // A bank is the payee of both withdrawals and fees, which only the note distinguishes.
+    const QString purpose = entry.payee.isEmpty() ? QString() : withoutMonths(descriptionWords(entry.note));
+    const auto add = [&](const QString &key) {
+        if (!purpose.isEmpty())
+            keys += key + u'\n' + purpose;
+        keys += key;
+    };
     for (const QRegularExpressionMatch &match : longNumber.globalMatch(payeeOf(entry)))
-        keys += directed + match.captured();
-    keys += directed;
-    // A name alone can be that of a person who sends a salary and receives a repayment.
+        add(directed + match.captured());
+    add(directed);
+    // Without an account, the opposite direction proves nothing: the same name can send a salary.
     if (!party.accounts.isEmpty())
         keys += party.key();
     return keys;
@@ -36,6 +44,12 @@ TransferHistory::TransferHistory(Tracker tracker, const QList<Entry> &entries) :
 {
     for (const Entry &entry : entries)
         insert(entry.fields, false);
+}
+
+Result<TransferHistory> TransferHistory::load(const EntryStore &store, const Tracker &tracker)
+{
+    TRY_ASSIGN(const auto entries, store.entries({.trackerId = tracker.id}, {}, maxRecentPayments));
+    return TransferHistory(tracker, entries);
 }
 
 void TransferHistory::add(const EntryFields &transfer) { insert(transfer, true); }

@@ -6,12 +6,17 @@
 
 namespace daybook {
 
+class EntryStore;
+
+constexpr int maxRecentPayments = 5000; ///< covers years of a household, and bounds the memory
+
 /// Knows the counterparties whose payments are transfers. See "Transfers" in import.md.
 class TransferHistory
 {
 public:
     /// \p entries are the recent entries of \p tracker.
     TransferHistory(Tracker tracker, const QList<Entry> &entries);
+    static Result<TransferHistory> load(const EntryStore &store, const Tracker &tracker);
 
     /// Remembers \p transfer, which this import marks. It takes precedence over the stored entries.
     void add(const EntryFields &transfer);

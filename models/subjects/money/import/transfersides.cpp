@@ -3,7 +3,11 @@
 #include "models/subjects/money/counterparty.h"
 #include "models/subjects/money/paymentmatcher.h"
 
+#include <QRegularExpression>
+
 #include <map>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
@@ -35,7 +39,10 @@ bool canBeOneTransfer(const TransferSide &sent, const TransferSide &received, Da
         return sent.isTransfer() && received.isTransfer();
     if (sent.isTransfer() || received.isTransfer())
         return true;
-    if (sent.isStored && received.isStored)
+    static const QRegularExpression refund(
+        uR"(\b(refund|erstattung|rückerstattung|retoure|remboursement|reembolso|rimborso)|환불)"_s,
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
+    if ((sent.isStored && received.isStored) || received.entry.fields.note.contains(refund))
         return false;
     // An entry from before or after the file can belong to the same account.
     const QDate day = dayOfSide(sent.number == 0 ? sent : received);

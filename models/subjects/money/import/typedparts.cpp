@@ -97,18 +97,22 @@ QList<ExpectedPayment> combinedPayments(const Tracker &tracker, const QList<Entr
 QMap<qsizetype, ExpectedPayment> matchWholePayments(const Tracker &tracker, const QList<Entry> &expected,
                                                     const QList<Entry> &rows)
 {
-    const auto distance = [&](const Entry &entry, qsizetype row) {
-        return std::abs(amountSent(tracker, entry) - amountSent(tracker, rows[row]));
+    // Round amounts are often equal by chance, so a common word outranks the distance of the amounts.
+    using Rank = std::tuple<bool, qint64, bool>;
+    const auto rankOfPair = [&](const ExpectedPayment &payment, qsizetype row) {
+        return Rank(!haveCommonWord(tracker, payment.entry, rows[row]),
+                    std::abs(amountSent(tracker, payment.entry) - amountSent(tracker, rows[row])),
+                    !payment.otherParts.isEmpty());
     };
-    // An entry that has the amount of a row is no part of another row.
+    // An entry that has the amount and a word of a row is no part of another row.
     QMap<qsizetype, ExpectedPayment> pairs;
-    QMultiMap<qint64, std::pair<qsizetype, ExpectedPayment>> open; // by distance()
+    QMultiMap<Rank, std::pair<qsizetype, ExpectedPayment>> open;
     QSet<RecordId> taken;
     for (const QList<PaymentPair> singles = matchPayments(tracker, expected, rows);
          const PaymentPair &pair : singles) {
         const Entry &entry = expected[pair.expected];
-        if (const qint64 difference = distance(entry, pair.actual); difference > 0 && !entry.id.isNull()) {
-            open.insert(difference, {pair.actual, {entry}});
+        if (const Rank rank = rankOfPair({entry}, pair.actual); rank != Rank() && !entry.id.isNull()) {
+            open.insert(rank, {pair.actual, {entry}});
         } else {
             pairs.insert(pair.actual, {entry});
             taken += entry.id;
@@ -131,7 +135,7 @@ QMap<qsizetype, ExpectedPayment> matchWholePayments(const Tracker &tracker, cons
     for (const QList<PaymentPair> groups = matchPayments(tracker, wholes, openRows);
          const PaymentPair &pair : groups) {
         const qsizetype row = indexes[pair.actual];
-        open.insert(distance(wholes[pair.expected], row), {row, combined[pair.expected]});
+        open.insert(rankOfPair(combined[pair.expected], row), {row, combined[pair.expected]});
     }
     for (const auto &[row, payment] : std::as_const(open)) {
         QSet<RecordId> ids{payment.entry.id};
