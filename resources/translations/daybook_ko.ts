@@ -173,11 +173,11 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
     <message>
         <source>A forecast needs last year’s readings, or last year’s total from the bill. The readings can be at most 100 days apart, and the total must be that of the billing year before these days.</source>
-        <translation>예측하려면 작년 지침이나 작년 청구서의 총사용량이 필요합니다. 지침 간격은 100일 이하여야 하고, 총사용량은 이 기간 바로 전 청구 연도의 것이어야 합니다.</translation>
+        <translation>예측하려면 작년 지침이나 작년 청구서의 총사용량이 필요합니다. 지침 간격은 100일 이하여야 하고, 총사용량은 이 기간 바로 전 정산 연도의 것이어야 합니다.</translation>
     </message>
     <message>
         <source>From %1 to %2, the cost is %3, which equals the advance for these days.</source>
-        <translation>%1부터 %2까지의 요금은 %3(으)로, 이 기간의 선납금과 같습니다.</translation>
+        <translation>%1부터 %2까지의 비용은 %3(으)로, 이 기간의 선납금과 같습니다.</translation>
     </message>
 </context>
 <context>
