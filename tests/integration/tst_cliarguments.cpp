@@ -82,7 +82,7 @@ private Q_SLOTS:
             QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
             QCOMPARE(run("help "_L1 + command).output, help.output);
         }
-        QCOMPARE(commandCount, 44);
+        QCOMPARE(commandCount, 45);
         QVERIFY(run(u"--help-all"_s).output.contains("--account-id"));
         QVERIFY(run(u"list --version"_s).output.startsWith("daybook-cli "));
     }

@@ -543,12 +543,13 @@ void EntryPage::requestStatistics()
 {
     std::optional<StatisticsRequest> request;
     if (m_tracker)
-        request = StatisticsRequest{m_tracker->id,
-                                    period(),
-                                    {},
-                                    m_fieldBox->currentData().toString(),
-                                    labelFilter(),
-                                    m_actions.labelsByMonth->isChecked()};
+        request =
+            StatisticsRequest{m_tracker->id,
+                              period(),
+                              {},
+                              m_fieldBox->currentData().toString(),
+                              labelFilter(),
+                              m_actions.labelsByMonth->isChecked() || !traitsOf(*m_tracker).hasPayments};
     Q_EMIT statisticsRequested(request);
 }
 

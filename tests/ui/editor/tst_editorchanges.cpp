@@ -74,7 +74,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, field);
         if (field == "value")
-            m_editor->findChild<ValueEdit *>()->setText(u"2"_s);
+            m_editor->findChild<ValueEdit *>(u"editorValue"_s)->setText(u"2"_s);
         else if (field == "time")
             m_editor->findChild<DateTimeEdit *>()->setText(u"10:00"_s);
         else if (field == "tracker")
