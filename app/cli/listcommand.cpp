@@ -27,6 +27,7 @@ struct ListArguments
     EntryFilter::Sync sync = EntryFilter::Sync::All;
     std::optional<QString> errorCode;
     QString search;
+    std::optional<QString> label;
     EntryOrder order;
     bool reverse = false;
     std::optional<int> limit;
@@ -60,7 +61,8 @@ Result<EntryOrder> parseOrder(const QString &text)
 Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryFilter &filter)
 {
     const bool selectsSyncState = filter.sync != EntryFilter::Sync::All || filter.errorCode;
-    if (!selectsSyncState || !filter.search.isEmpty() || filter.from.isValid() || filter.to.isValid())
+    if (!selectsSyncState || !filter.search.isEmpty() || filter.label || filter.from.isValid() ||
+        filter.to.isValid())
         return QList<Record>();
     TRY_ASSIGN(auto records, otherRecords(store));
     const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
@@ -84,6 +86,7 @@ Result<EntryFilter> listFilter(const CommandContext &context, const EntryStore &
     filter.sync = arguments.sync;
     filter.errorCode = arguments.errorCode;
     filter.search = arguments.search;
+    filter.label = arguments.label;
     filter.trackers = trackers;
     return filter;
 }
@@ -273,6 +276,7 @@ void addListCommand(Command parent)
     command.addOption("TRACKER", "", "Only entries of this tracker", arguments.tracker, parseNonEmpty);
     addRangeOptions(command, arguments.range);
     command.addOption("--search", "WORDS", "Only entries whose text contains every word", arguments.search);
+    command.addOption("--label", "TEXT", "Only entries with this label, also in a part", arguments.label);
     using enum EntryFilter::Sync;
     const Option show = command.addChoiceOption(
         "--show", "FILTER", "Sync state", arguments.sync,
