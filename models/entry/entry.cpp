@@ -97,6 +97,8 @@ Result<void> validateEntry(const Fields &fields)
 /// Merges the entries that two devices have added for one due item. See "Recurring entries" in trackers.md.
 std::optional<Fields> mergeDueEntries(const Fields &local, const std::optional<Fields> &remote)
 {
+    if (!local.contains(u"rule"_s))
+        return {};
     const QString rowMember = u"importedRow"_s;
     if (!remote) // The period is due again, but the row of a deleted payment is not.
         return local.contains(rowMember) ? std::nullopt : std::optional(local);

@@ -106,7 +106,7 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
             updates += trackerChanges(m_destinations.take(row.trackerId()));
         if (const RecordChange &change = row.change(); change.before)
             updates += change;
-        else if (row.isTransfer())
+        else if (row.isTransfer() || change.after->contains(u"rule"_s))
             sharedEntries.append({change.id, *change.after});
         else
             additions.append({change.id, *change.after});
@@ -115,7 +115,8 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
         if (!updates.isEmpty())
             TRY(m_store->apply(MutationKind::BulkInsert, updates));
         TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
-        // Adopting the entry of another device would count a transfer as a payment.
+        // Adopting the entry of another device would lose the amount of a due item's row, or count a
+        // transfer as a payment.
         if (!sharedEntries.isEmpty())
             TRY(m_store->insert(entryCollection().name, sharedEntries,
                                 {.ifDeleted = InsertPolicy::IfDeleted::Restore,

@@ -53,7 +53,7 @@ Result<RecordId> EntryStore::insertEntry(const EntryFields &fields)
         return settledPeriodError();
     TRY_ASSIGN(const auto results, insert(entryCollection().name, {{occurrence.entryId(), fields}},
                                           {.ifDeleted = InsertPolicy::IfDeleted::Restore,
-                                           .ifOnServer = InsertPolicy::IfOnServer::Adopt}));
+                                           .ifOnServer = InsertPolicy::IfOnServer::Share}));
     if (results.first().outcome == InsertOutcome::Kept)
         return settledPeriodError();
     return occurrence.entryId();

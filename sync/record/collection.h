@@ -71,10 +71,9 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// accepts less, a larger record needs attention until the server announces a sufficient limit; see
     /// "Large records" in protocol.md. A release can raise the limit, but cannot lower it.
     int maximumBytes = coreRecordBytes;
-    /// Set this function to merge a record that was inserted with InsertPolicy::IfOnServer::Adopt, instead of
-    /// adopting the server state. It applies to ids that are not RecordId::isDerived(). \p remote is empty if
-    /// the server has a deletion. Returning no value leaves the conflict to the user. It can be called in any
-    /// thread.
+    /// Set this function to merge a record that was inserted with InsertPolicy::IfOnServer::Share with the
+    /// one that another device has created. \p remote is empty if the server has a deletion. Returning no
+    /// value leaves the conflict to the user. It can be called in any thread.
     std::optional<Fields> (*mergeCreations)(const Fields &local,
                                             const std::optional<Fields> &remote) = nullptr;
 

@@ -88,8 +88,11 @@ struct Operation
     bool mayExistOnServer = false;
     /// True for the create of a record with a derived id, which also sets `mayExistOnServer`. If the create
     /// conflicts and the user has not changed the record, the record adopts the server state. If the
-    /// collection has Collection::implicitState or Collection::mergeCreations, both sides are merged instead.
+    /// collection has Collection::implicitState, both sides are merged instead.
     bool yieldsToServer = false;
+    /// True for the create of a record that was inserted with InsertPolicy::IfOnServer::Share, which also
+    /// sets `mayExistOnServer`. If the create conflicts, Collection::mergeCreations can merge both sides.
+    bool isShared = false;
 
     bool operator==(const Operation &) const = default;
 };

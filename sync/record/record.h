@@ -101,11 +101,10 @@ struct InsertPolicy
         /// another device.
         Conflict,
         /// Like Conflict, for a record that means the same on all devices. Undo deletes it for all of them,
-        /// unless the creation is unsent.
+        /// unless the creation is unsent. Collection::mergeCreations can resolve the conflict.
         Share,
         /// The record takes the server state, unless that is a deletion or the record has been changed since
-        /// its creation. Undo keeps a record that another device has created. See also
-        /// Collection::mergeCreations.
+        /// its creation. Undo keeps a record that another device has created.
         Adopt,
     };
 

@@ -176,6 +176,7 @@ Result<void> FailedOperations::renewOperations(Transaction &transaction, const Q
                           previous.base, m_context.random, m_context.clock.now());
         renewed.mayExistOnServer = previous.mayExistOnServer;
         renewed.yieldsToServer = previous.yieldsToServer;
+        renewed.isShared = previous.isShared;
         TRY(&previous == &operations.first() ? m_context.replaceOperations(transaction, id, &renewed)
                                              : m_context.queue.append(transaction, renewed));
     }

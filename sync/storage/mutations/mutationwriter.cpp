@@ -110,6 +110,7 @@ Result<void> MutationWriter::add(Transaction &transaction, const Collection &col
                                         std::nullopt, m_context.random, m_context.clock.now());
     operation.mayExistOnServer = origin != RecordOrigin::New;
     operation.yieldsToServer = origin == RecordOrigin::Derived;
+    operation.isShared = origin == RecordOrigin::Shared;
     record.sync = deriveSyncStatus(std::span(&operation, 1), false);
     TRY(m_context.records.insert(transaction, record, origin == RecordOrigin::New));
     failpoint(Failpoint::RecordInserted);
@@ -153,9 +154,10 @@ Result<MutationWriter::Insertion> MutationWriter::insert(Transaction &transactio
         if (isRestored)
             return Insertion{InsertOutcome::Restored, addition};
     }
-    const bool adopts = policy.ifOnServer == InsertPolicy::IfOnServer::Adopt;
-    TRY(add(transaction, collection, record.id, fields,
-            adopts ? RecordOrigin::Derived : RecordOrigin::Copied));
+    const RecordOrigin origin = policy.ifOnServer == InsertPolicy::IfOnServer::Adopt   ? RecordOrigin::Derived
+                                : policy.ifOnServer == InsertPolicy::IfOnServer::Share ? RecordOrigin::Shared
+                                                                                       : RecordOrigin::Copied;
+    TRY(add(transaction, collection, record.id, fields, origin));
     const bool canUndo =
         policy.ifOnServer != InsertPolicy::IfOnServer::Conflict || m_context.account.isLocalOnly();
     return Insertion{InsertOutcome::Created, canUndo ? UndoableChange(addition) : std::nullopt};

@@ -26,6 +26,7 @@ Result<void> checkResolvable(const Operation &head);
 enum class RecordOrigin {
     New,     ///< the id was generated for this record
     Copied,  ///< see Operation::mayExistOnServer
+    Shared,  ///< see Operation::isShared
     Derived, ///< see Operation::yieldsToServer
 };
 

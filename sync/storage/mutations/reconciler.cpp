@@ -39,12 +39,6 @@ bool isSatisfiedBy(const Operation &operation, const std::optional<ServerState> 
            existsOnServer(server) && operation.fields == server->fields;
 }
 
-/// Returns true if Collection::mergeCreations applies to \p operation.
-bool isMergedCreation(const Operation &operation)
-{
-    return operation.yieldsToServer && operation.collection.mergeCreations && !operation.recordId.isDerived();
-}
-
 /// Returns true if \p server, the result of \p operation, has other values than the operation sent.
 bool isAdjusted(const Operation &operation, const ServerState &server)
 {
@@ -268,7 +262,7 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
     const std::optional<ServerState> &remote = record->server;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
     const bool adoptsRemote = operation.yieldsToServer && existsOnServer(remote) && unfinished.size() == 1 &&
-                              !record->collection.implicitState && !isMergedCreation(operation);
+                              !record->collection.implicitState;
     if (adoptsRemote || isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));
@@ -382,7 +376,7 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
 {
     if (matchesServerState(record))
         return m_context.replaceOperations(transaction, record.id, nullptr);
-    if (!record.deleted && record.server && isMergedCreation(conflicting)) {
+    if (!record.deleted && record.server && conflicting.isShared && record.collection.mergeCreations) {
         const auto merged = record.collection.mergeCreations(record.fields, serverFields(record.server));
         return merged ? applyMerge(transaction, record, *merged) : Result<void>();
     }

@@ -200,7 +200,7 @@ Result<bool> SendOrder::split(const Head &head, const RecordId &target)
     second.type = isDeletion ? OperationType::Delete : OperationType::Update;
     second.base = reduced;
     second.baseVersion.reset(); // Set from the response to the first operation.
-    second.mayExistOnServer = second.yieldsToServer = false;
+    second.mayExistOnServer = second.yieldsToServer = second.isShared = false;
     pending.operations.prepend(first);
     TRY(FailedOperations(m_context).renewOperations(m_transaction, pending.operations));
     return true;

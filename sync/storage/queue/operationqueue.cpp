@@ -131,6 +131,9 @@ Result<void> OperationQueue::append(Transaction &transaction, const Operation &o
     std::optional<QByteArray> base;
     if (operation.base)
         base = encodeBase(*operation.base);
+    const Yielding yielding = operation.yieldsToServer ? Yielding::Adopts
+                              : operation.isShared     ? Yielding::Merges
+                                                       : Yielding::None;
     return transaction.insert(
         {u"offline_operations"_s,
          u"seq, operation_id, account_id, collection, local_entity_id, operation_type, payload_version, "
@@ -139,9 +142,8 @@ Result<void> OperationQueue::append(Transaction &transaction, const Operation &o
          u"?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?"_s},
         toColumns(++*transaction.lastSequence, operation.id, m_account, operation.collection.name,
                   operation.recordId, operation.type, operation.payloadVersion, storedPayload(operation),
-                  operation.fingerprint, operation.baseVersion, base, operation.mayExistOnServer,
-                  operation.yieldsToServer, operation.state, operation.lastErrorCode, operation.createdAt,
-                  *isHead));
+                  operation.fingerprint, operation.baseVersion, base, operation.mayExistOnServer, yielding,
+                  operation.state, operation.lastErrorCode, operation.createdAt, *isHead));
 }
 
 Result<void> OperationQueue::removeAll(Transaction &, const RecordId &id)

@@ -34,7 +34,8 @@ Operation readSharedColumns(const Schema &schema, const Statement &row)
     operation.createdAt = row.instant(13);
     operation.cancelRequested = row.flag(14);
     operation.mayExistOnServer = row.flag(15);
-    operation.yieldsToServer = row.flag(16);
+    operation.yieldsToServer = Yielding(row.number(16)) == Yielding::Adopts;
+    operation.isShared = Yielding(row.number(16)) == Yielding::Merges;
 
     const Collection *collection = schema.find(row.text(17));
     operation.collection = collection ? *collection : Collection{row.text(17)};

@@ -13,6 +13,13 @@ namespace daybook {
 
 class Statement;
 
+/// The values of the column `yields_to_server`.
+enum class Yielding {
+    None,
+    Adopts, ///< Operation::yieldsToServer
+    Merges, ///< Operation::isShared
+};
+
 /// Returns the comma-separated columns of `offline_operations` that readOperation() expects.
 QString operationColumns();
 /// Reads an unfinished operation and decodes its payload. An operation of a collection that \p schema lacks
