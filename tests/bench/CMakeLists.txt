@@ -31,6 +31,7 @@ add_executable(daybook-bench
   startupbenchmark.cpp
   statisticsbenchmark.cpp
   storesetup.cpp storesetup.h
+  subjectbenchmark.cpp
   syncrunner.cpp syncrunner.h
   testbed.cpp testbed.h
   upgradebenchmark.cpp)

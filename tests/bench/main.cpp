@@ -62,6 +62,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         {"P14", measureUpgrade},
         {"P15", measureRelatedRecords},
         {"P16", measureLongEntries},
+        {"P17", measureSubjects},
         {"L1", measureClientLatencies},
         {"L2", measureServerLatencies},
         {"L3", measureSlowLink},
