@@ -38,6 +38,19 @@ private Q_SLOTS:
             B: tracker rename-label Money Sport Fitness => in 2 entries
             sync
             AB: stats Money --period 2026 => ^(?!.*[Ss]port).*Fitness 107.00 - 57.00 50.00)");
+        row("an offline device raises the budget of the old label", R"(
+            sign in B
+            sync
+            A: tracker rename-label Money Sport Fitness
+            B: tracker edit Money --budget Sport=100
+            A: sync
+            B exits 4: sync => conflicts: 1
+            B: resolve --all --keep mine
+            sync
+            AB: stats Money --period 2026-02 => renamed to 'Fitness', but is still in use
+            A: tracker rename-label Money Sport Fitness --budget old
+            sync
+            AB: stats Money --period 2026-02 => ^(?!.*Sport).*Fitness 50.00 \S+ of 100.00)");
         row("both devices make the same merge", R"(
             A: tracker edit Money --budget Fitness=20
             sign in B
