@@ -175,6 +175,7 @@ add_library(daybook_entrystore STATIC
   store/importclaims.cpp store/importclaims.h
   store/importedcopies.cpp store/importedcopies.h
   store/latechanges.cpp store/latechanges.h
+  store/offlineimports.cpp store/offlineimports.h
   store/readingquery.cpp store/readingquery.h
   store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)

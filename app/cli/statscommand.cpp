@@ -541,10 +541,15 @@ Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const Entry
     unlikely.removeIf([&skippedIds](const UnlikelyEntry &other) {
         return other.value.isOutOfOrder() || skippedIds.contains(other.entry.id);
     });
-    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
-        context.console.printWarning(toSingleLine(
-            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
-                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), shortId(entry.id))));
+    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size()))) {
+        const QString id = shortId(entry.id);
+        const QString alternative = value.reason == UnusualValue::Reason::TransferSide
+                                        ? u"run 'daybook-cli edit %1 --as transfer'"_s.arg(id)
+                                        : u"edit or delete it"_s;
+        context.console.printWarning(
+            toSingleLine(u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, %4."_s.arg(
+                entry.fields.recordedAt.toString(), value.question(QLocale::c()), id, alternative)));
+    }
     return {};
 }
 

@@ -130,6 +130,17 @@ Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store)
     return QSet<RecordId>(ids.cbegin(), ids.cend());
 }
 
+Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader)
+{
+    TRY_ASSIGN(const QList<Record> claims, readClaims(reader));
+    QHash<RecordId, QSet<QString>> files;
+    for (const Record &claim : claims) {
+        for (const QList<RecordId> ids = unpackIds(claim, u"entries"_s); const RecordId &id : ids)
+            files[id] += claim.fields.get<QString>(u"sensor"_s);
+    }
+    return files;
+}
+
 Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader)
 {
     TRY_ASSIGN(const QList<Record> claims, readClaims(reader));

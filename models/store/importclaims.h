@@ -22,6 +22,8 @@ Result<QList<RecordChange>> withdrawalChanges(const RecordStore &store, const QB
 
 Result<bool> isFileClaimed(const RecordReader &reader, const QByteArray &fingerprint); ///< by any device
 Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store);              ///< by other devices
+/// Returns a key for each file whose claim lists an entry, by the id of the entry.
+Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader);
 /// Returns the rows that any device has paired with an entry that no longer exists.
 Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader);
 

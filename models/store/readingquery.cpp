@@ -7,7 +7,7 @@
 #include "models/statistics/tally.h"
 #include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
-#include "models/store/importclaims.h"
+#include "models/store/offlineimports.h"
 #include "models/store/readingscanner.h"
 #include "models/subjects/car/fillupreadings.h"
 #include "models/subjects/car/repeatedfillups.h"
@@ -259,24 +259,6 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
     return notes;
 }
 
-/// Adds those \p entries to \p unlikely that one device has imported while another has deleted their payment.
-Result<void> addDeletedPayments(const RecordReader &reader, const Tracker &tracker,
-                                const QList<Entry> &entries, QList<UnlikelyEntry> &unlikely)
-{
-    if (!tracker.spendingField())
-        return {};
-    TRY_ASSIGN(QSet<RecordId> rows, rowsOfDeletedPairs(reader));
-    for (const Entry &entry : entries)
-        rows.remove(entry.fields.importedRow);
-    for (const UnlikelyEntry &other : std::as_const(unlikely))
-        rows.remove(other.entry.id);
-    for (const Entry &entry : entries) {
-        if (rows.contains(entry.id) && !entry.fields.isConfirmed)
-            unlikely.append({entry, {UnusualValue::Reason::DeletedPayment, *tracker.spendingField()}});
-    }
-    return {};
-}
-
 } // namespace
 
 ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
@@ -493,6 +475,7 @@ Result<QList<UnlikelyEntry>> ReadingQuery::unlikelyEntries(const RecordId &track
     const Tracker tracker = trackers.forId(trackerId);
     QList<UnlikelyEntry> unlikely = findUnlikelyEntries(tracker, entries);
     TRY(addDeletedPayments(m_reader, tracker, entries, unlikely));
+    TRY(addTransferSides(m_reader, trackers, tracker, entries, unlikely));
     return unlikely;
 }
 

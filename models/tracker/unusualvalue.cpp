@@ -47,6 +47,10 @@ QString UnusualValue::question(const QLocale &locale) const
         return Plausibility::tr(
                    "Another device has added %1 to this transfer, so it counts now. Is that correct?")
             .arg(formatQuantity(field, value, locale));
+    case Reason::TransferSide:
+        return Plausibility::tr("This may be the other side of the transfer of %1 on %2. Does it count?")
+            .arg(formatQuantity(field, value, locale),
+                 locale.toString(adjacentTime.date(), QLocale::ShortFormat));
     case Reason::UnusualPortion:
         text = Plausibility::tr("%1 is not the usual dose, %2. Is it correct?");
         break;

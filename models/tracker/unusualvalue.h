@@ -27,6 +27,7 @@ struct UnusualValue
         InFuture,
         InDistantPast,
         TransferWithAmount, ///< Daybook 3.0 has added `value` to a transfer
+        TransferSide,       ///< a transfer at `adjacentTime` has the amount `value` in the other direction
         UnusualPortion,     ///< `adjacentValue` is the usual one
         SamePortion,        ///< an entry at `adjacentTime` records this portion already
         SamePayment,        ///< a bank row or a recurring entry has this payment already

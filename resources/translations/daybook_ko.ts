@@ -4182,6 +4182,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>Another device has added %1 to this transfer, so it counts now. Is that correct?</source>
         <translation>다른 기기에서 이 이체에 %1을(를) 추가하여 이제 합계에 포함됩니다. 맞나요?</translation>
     </message>
+    <message>
+        <source>This may be the other side of the transfer of %1 on %2. Does it count?</source>
+        <translation>%2의 %1 이체의 상대편 항목일 수 있습니다. 합계에 포함할까요?</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -13239,6 +13243,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Keep Both Labels</source>
         <translation>두 라벨 모두 유지</translation>
+    </message>
+    <message>
+        <source>Mark as Transfer</source>
+        <translation>이체로 표시</translation>
     </message>
 </context>
 <context>

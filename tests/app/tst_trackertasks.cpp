@@ -858,6 +858,23 @@ private Q_SLOTS:
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"$168.60"_s);
     }
 
+    void otherSideOfTransferIsMarked()
+    {
+        m_home->createTracker(u"money"_s);
+        m_home->type(u"20\n"_s);
+        EntryFields bill = m_home->store().entries()->first().fields;
+        bill.setValue(u"amount"_s, Quantity(number("500"), bill.value(u"amount"_s)->unit));
+        bill.importedRow = RecordId(QUuid::createUuid());
+        bill.bookingDate = bill.recordedAt.date();
+        EntryFields repayment{.trackerId = bill.trackerId, .recordedAt = bill.recordedAt};
+        repayment.setValue(transferKey, Quantity(number("-500"), bill.value(u"amount"_s)->unit));
+        QVERIFY(m_home->store().create(entryCollection().name, bill));
+        QVERIFY(m_home->store().create(entryCollection().name, repayment));
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$520.00"_s);
+        m_home->answer("Mark as Transfer");
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$20.00"_s);
+    }
+
     void budgetHasIncomeAndRecurringRent()
     {
         m_home->createTracker(u"money"_s);

@@ -102,6 +102,31 @@ private Q_SLOTS:
             A: sync
             B exits 4: sync
             B: stats Money --json => "spending": 740,)x");
+        row("the other side from an offline device is offered after the sync", R"x(
+            A: import FOLDER/account.csv OPTIONS
+            B: import FOLDER/card.csv OPTIONS --row 3=transfer
+            sync
+            AB: stats Money => Entry of 2026-02-24: This may be the other side of the transfer of 163.50 .* --as transfer
+            A: edit @BILL --as transfer
+            sync
+            AB: stats Money => ^(?!.*other side)
+            AB: stats Money --json => "spending": 903.5,)x");
+        row("the other side is offered in another tracker, but only once", R"x(
+            B: tracker add Card --template money
+            A: import FOLDER/account.csv OPTIONS
+            B: import FOLDER/card.csv --tracker Card --accept --set signs=reverse --row 3=transfer
+            sync
+            AB: stats Money => other side of the transfer
+            A: edit @BILL --confirm
+            sync
+            AB: stats Money => ^(?!.*other side)
+            AB: stats Money --json => "spending": 903.5,)x");
+        row("a bill that is paid from savings is no other side", R"x(
+            file 1.csv: Date,Text,Amount|2026-01-10,FROM SAVINGS,480|2026-01-11,GARAGE,-480|2026-01-12,KIOSK,-3
+            B: import FOLDER/1.csv OPTIONS --row 1=transfer
+            sync
+            AB: stats Money => ^(?!.*other side)
+            AB: stats Money --json => "spending": 483,)x");
         row("a savings account keeps its signs, but another bank is questioned", R"x(
             file 1.csv: Date,Text,Amount|2026-01-03,DEPOSIT,200|2026-01-17,DEPOSIT,50|2026-01-20,FEE,-1
             file 2.csv: Date,Text,Amount|2026-02-03,DEPOSIT,200|2026-02-17,DEPOSIT,50|2026-02-20,FEE,-1

@@ -111,6 +111,9 @@ bool TrackerNotice::askAboutUnlikelyEntry()
     if (shown.value.reason == UnusualValue::Reason::BelowPreviousReading)
         answers.append(
             {tr("Meter Was Replaced…"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::ReplaceMeter); }});
+    if (shown.value.reason == UnusualValue::Reason::TransferSide)
+        answers.append(
+            {tr("Mark as Transfer"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::MarkAsTransfer); }});
     if (shown.value.isAboutDuplicate())
         answers.append({tr("Delete"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::Delete); }});
     if (entries.size() > 1)

@@ -16,7 +16,7 @@ class TrackerNotice final : public InlineMessage
 
 public:
     /// The answers to a question about an entry.
-    enum class EntryAnswer { Correct, Delete, ReplaceMeter };
+    enum class EntryAnswer { Correct, Delete, ReplaceMeter, MarkAsTransfer };
     Q_ENUM(EntryAnswer)
 
     explicit TrackerNotice(QWidget *parent = nullptr);

@@ -56,8 +56,9 @@ EntryController::EntryController(const ControllerContext &context)
     connectForms();
     connectEntryActions();
     for (const QList<QAction *> kinds = context.actions.markAsMenu->actions(); const QAction *action : kinds)
-        connect(action, &QAction::triggered, this,
-                [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
+        connect(action, &QAction::triggered, this, [this, action] {
+            setPaymentKind(m_browser.table().selectedIds(), PaymentKind(action->data().toInt()));
+        });
     connect(context.actions.joinPayments, &QAction::triggered, this, &EntryController::joinPayments);
     connect(context.actions.splitPayment, &QAction::triggered, this, [this] {
         m_context.actions.edit->trigger();
@@ -93,6 +94,8 @@ void EntryController::connectForms()
                     m_context.message.showError(entry.error());
                 else if (answer == TrackerNotice::EntryAnswer::Delete)
                     deleteEntries({id});
+                else if (answer == TrackerNotice::EntryAnswer::MarkAsTransfer)
+                    setPaymentKind({id}, PaymentKind::Transfer);
                 else if (answer == TrackerNotice::EntryAnswer::ReplaceMeter)
                     openEditorForMeterReplacement(*entry);
                 else
@@ -345,9 +348,8 @@ void EntryController::withdrawLabelOffer()
         m_context.message.clear();
 }
 
-void EntryController::setPaymentKind(PaymentKind kind)
+void EntryController::setPaymentKind(const QList<RecordId> &ids, PaymentKind kind)
 {
-    const QList<RecordId> ids = m_browser.table().selectedIds();
     const Tracker tracker = m_context.pages.currentTracker();
     const auto count = static_cast<int>(ids.size());
     m_context.edits.applyUndoable(

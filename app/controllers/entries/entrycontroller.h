@@ -51,7 +51,7 @@ private:
     void findPaymentsToLabel(const EntryFields &labeled);
     void offerLabel(const QList<RecordId> &ids, const EntryFields &labeled);
     void withdrawLabelOffer();
-    void setPaymentKind(PaymentKind kind);
+    void setPaymentKind(const QList<RecordId> &ids, PaymentKind kind);
     void joinPayments();
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void applyToRejected(Result<qint64> (RecordStore::*command)(const QString &), const QString &errorCode);

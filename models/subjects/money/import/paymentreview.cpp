@@ -30,13 +30,6 @@ EntryFields withTransferMark(const Tracker &tracker, EntryFields entry, bool isT
     return withPaymentKind(tracker, entry, payment.isReceived ? PaymentKind::Refund : PaymentKind::Spending);
 }
 
-/// Returns false if the user has decided that the stored \p entry is no transfer, or no bank has it.
-bool canBeSide(const Entry &entry)
-{
-    return entry.fields.value(transferKey) ||
-           (entry.hasImportedRow() && !entry.fields.isConfirmed && entry.fields.parts.isEmpty());
-}
-
 } // namespace
 
 PaymentReview::PaymentReview(const Tracker &tracker, const QList<Entry> &recent,
@@ -152,7 +145,7 @@ Result<void> PaymentReview::findSides(const EntryStore &store, const TrackerList
             const auto payment = paymentOf(tracker, entry.fields);
             const StatementRows::Row row = storedRows.value(entry.id);
             const bool isInFile = row.number > 0 || m_statement.matchedIds.contains(entry.id);
-            if (!payment || !canBeSide(entry) || (isInFile && !row.isKnown))
+            if (!payment || !canBeTransferSide(entry) || (isInFile && !row.isKnown))
                 continue;
             const QString account = isInFile ? m_statement.contentOf(row.number).account : QString();
             sides.append({entry, *payment, row.number, account});

@@ -3,7 +3,7 @@
 #include "models/import/types/importtypes.h"
 #include "models/subjects/money/import/payeelabels.h"
 #include "models/subjects/money/import/transferhistory.h"
-#include "models/subjects/money/import/transfersides.h"
+#include "models/subjects/money/transfersides.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>

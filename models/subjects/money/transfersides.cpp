@@ -1,4 +1,4 @@
-#include "models/subjects/money/import/transfersides.h"
+#include "models/subjects/money/transfersides.h"
 
 #include "models/subjects/money/counterparty.h"
 #include "models/subjects/money/paymentmatcher.h"
@@ -51,6 +51,12 @@ bool canBeOneTransfer(const TransferSide &sent, const TransferSide &received, Da
 }
 
 } // namespace
+
+bool canBeTransferSide(const Entry &entry)
+{
+    return entry.fields.value(transferKey) ||
+           (entry.hasImportedRow() && !entry.fields.isConfirmed && entry.fields.parts.isEmpty());
+}
 
 QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<TransferSide> &sides,
                                                                 DateRange days)

@@ -18,6 +18,9 @@ struct TransferSide
     bool isTransfer() const { return payment.kind == PaymentKind::Transfer; }
 };
 
+/// Returns false if the user has decided that the stored \p entry is no transfer, or no bank has it.
+bool canBeTransferSide(const Entry &entry);
+
 /// Pairs \p sides one to one, and returns the pairs of which at least one side is not a transfer yet. The
 /// first side of a pair is a row. \p days are the dates of the file.
 QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<TransferSide> &sides,
