@@ -868,8 +868,8 @@ private Q_SLOTS:
         bill.bookingDate = bill.recordedAt.date();
         EntryFields repayment{.trackerId = bill.trackerId, .recordedAt = bill.recordedAt};
         repayment.setValue(transferKey, Quantity(number("-500"), bill.value(u"amount"_s)->unit));
-        QVERIFY(m_home->store().create(entryCollection().name, bill));
-        QVERIFY(m_home->store().create(entryCollection().name, repayment));
+        QVERIFY(m_home->store().addEntry(checked(bill)));
+        QVERIFY(m_home->store().addEntry(checked(repayment)));
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"$520.00"_s);
         m_home->answer("Mark as Transfer");
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"$20.00"_s);
