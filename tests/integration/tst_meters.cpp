@@ -95,7 +95,7 @@ private Q_SLOTS:
             A: add Gas 1500 --at 2026-04-01
             A: stats Gas => enter the prices
             A: tracker price Gas 0.10 --kwh-per-unit 10 --currency EUR
-            A: stats Gas => €?230.00\D* behind. A forecast needs [^.]*.$
+            A: stats Gas => €?230.00\D* behind. A forecast needs [^.]*. The readings can [^.]*.$
             A: tracker advance Gas --last-year 12000 => last-year=12000 kWh
             A: stats Gas => about €?120\D* more. An advance of €?105\D
             A: tracker advance Gas --payments 11

@@ -112,7 +112,8 @@ private Q_SLOTS:
             AB: stats Money => ^(?!.*other side)
             AB: stats Money --json => "spending": 903.5,)x");
         row("the other side is offered in another tracker, but only once", R"x(
-            B: tracker add Card --template money
+            A: tracker add Card --template money
+            sync
             A: import FOLDER/account.csv OPTIONS
             B: import FOLDER/card.csv --tracker Card --accept --set signs=reverse --row 3=transfer
             sync
