@@ -841,7 +841,7 @@ private Q_SLOTS:
         m_home->type(u"83.60"_s);
         childNamed<QCheckBox>(m_home->window(), "quickEntrySplit")->click();
         m_home->type(u"Food\t61.10\tHome\t20\n"_s);
-        QCOMPARE(m_home->trackers(), u"Money 1"_s); // The parts do not add up.
+        QCOMPARE(m_home->store().entries()->size(), 1); // The parts do not add up.
         QCOMPARE(m_home->focusWidget()->objectName(), u"splitAmount2"_s);
         m_home->replaceText(u"22.50\n"_s);
         QCOMPARE(m_home->store().entries()->first().fields.parts.value(u"Home"_s), number("22.5"));
