@@ -231,8 +231,7 @@ private:
         };
         auto nextBatch = prepareBatch(0);
         const Progress progress = stage(share, 1);
-        const bool hasPayments = std::ranges::any_of(matcher.destinations(), &Tracker::spendingField);
-        QSet<RecordId> contained = hasPayments ? matcher.matchedIds() : QSet<RecordId>();
+        ImportClaim claim(m_input.fingerprint);
         for (qsizetype i = 0; i < matcher.entryCount() && expectedCount > 0; i += ImportWriter::batchSize) {
             TRY(progress.report({.fraction = double(i) / double(matcher.entryCount())}));
             TRY_ASSIGN(const auto rows, nextBatch.get());
@@ -241,8 +240,7 @@ private:
             const qint64 before = m_report.importedCount();
             countWrittenEntries(changes);
             record(changes);
-            for (const RecordChange &change : hasPayments ? changes : QList<RecordChange>())
-                contained += change.id;
+            claim.addWritten(changes);
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0) {
                 saveProfiles(plan);
@@ -253,25 +251,22 @@ private:
         m_report.duplicates += expectedCount - m_report.importedCount();
         if (expectedCount == 0 && m_request.isAccepted)
             saveProfiles(plan);
-        TRY(claim(contained));
+        TRY(saveClaim(claim, matcher.matchedIds()));
         std::ignore = progress.report({.fraction = 1});
         return {};
     }
 
-    /// Records for the other devices that the file contains the entries among \p ids.
-    Result<void> claim(const QSet<RecordId> &ids)
+    /// Stores \p claim for the other devices, together with the existing entries \p matchedIds.
+    Result<void> saveClaim(ImportClaim &claim, const QSet<RecordId> &matchedIds)
     {
-        if (ids.isEmpty() || m_store->account().isLocalOnly())
+        if (m_store->account().isLocalOnly())
             return {};
         // Repeating the import of another device without any effect must not prevent its undo.
         TRY_ASSIGN(const bool isKnownFile, isFileClaimed(*m_store, m_input.fingerprint));
         if (isKnownFile && m_report.importedCount() == 0)
             return {};
-        TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, ids.values()));
-        TRY_ASSIGN(const auto claims, claimChanges(*m_store, m_input.fingerprint, entries));
-        if (claims.isEmpty())
-            return {};
-        TRY_ASSIGN(const auto changes, m_writer->saveDefinitions(claims));
+        TRY(claim.addStored(*m_store, matchedIds));
+        TRY_ASSIGN(const auto changes, claim.save(*m_store));
         if (m_report.importedCount() > 0) // Otherwise the window has nothing to undo.
             record(changes);
         return {};
@@ -417,17 +412,6 @@ Result<void> hideUnusedFields(EntryStore &store, const QHash<RecordId, QByteArra
     return {};
 }
 
-/// Applies those \p withdrawals that concern the trackers \p trackerIds, or all if that list is empty.
-Result<void> withdrawClaims(RecordStore &store, QList<RecordChange> withdrawals,
-                            const QList<RecordId> &trackerIds = {})
-{
-    withdrawals.removeIf([&trackerIds](const RecordChange &change) {
-        const auto id = RecordId::fromString(change.before->get<QString>(u"tracker"_s));
-        return !trackerIds.isEmpty() && !trackerIds.contains(id.value_or(RecordId()));
-    });
-    return store.apply(MutationKind::Edit, withdrawals);
-}
-
 } // namespace
 
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
@@ -450,8 +434,8 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     TRY_ASSIGN(const ImportInput input, ImportInput::open(request));
     TRY_ASSIGN(const auto digests, ImportHistory(database).addedBy(input.fingerprint));
     TRY_ASSIGN(const auto store, EntryStore::open(database));
-    TRY_ASSIGN(const auto withdrawals, withdrawalChanges(*store, input.fingerprint));
-    if (digests.isEmpty() && withdrawals.isEmpty())
+    TRY_ASSIGN(const bool isClaimed, isFileClaimedHere(*store, input.fingerprint));
+    if (digests.isEmpty() && !isClaimed)
         return importFileError(
             Importer::tr("This device has no record of entries from this file. Pass the file "
                          "exactly as it was imported, or delete the entries in the list."));
@@ -460,7 +444,8 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
     std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
-    TRY_ASSIGN(const QSet<RecordId> claimed, entriesClaimedElsewhere(*store));
+    TRY_ASSIGN(const QList<RecordId> claimedIds, entriesClaimedElsewhere(*store));
+    const QSet<RecordId> claimed(claimedIds.cbegin(), claimedIds.cend());
     const auto undoableChanges = [&](const QList<RecordId> &page) -> Result<QList<RecordChange>> {
         TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, page));
         QList<RecordChange> changes;
@@ -515,9 +500,9 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
     }
     if (request.writeEntries) {
         if (request.options.tracker.isEmpty())
-            TRY(withdrawClaims(*store, withdrawals));
+            TRY(withdrawClaim(*store, input.fingerprint));
         for (const Tracker &tracker : request.options.tracker.isEmpty() ? QList<Tracker>() : named)
-            TRY(withdrawClaims(*store, withdrawals, trackers.originsOf(tracker.id)));
+            TRY(withdrawClaim(*store, input.fingerprint, trackers.originsOf(tracker.id)));
         TRY(hideUnusedFields(*store, digests));
         TRY(store->flush());
     }

@@ -1,6 +1,7 @@
 #include "models/import/profilestore.h"
 
 #include "models/store/daybookschema.h"
+#include "models/store/importclaims.h"
 
 #include <DaybookSync/RecordStore>
 
@@ -42,7 +43,7 @@ Result<QList<ImportProfile>> shippedProfiles()
 Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store)
 {
     TRY_ASSIGN(const auto records,
-               store.records(Query(profileCollection().name)
+               store.records(withoutClaims(Query(profileCollection().name))
                                  .where(u"signature"_s, Query::NotEqual, QString(leftOutSignature))));
     QList<ConfirmedProfile> confirmed;
     for (const Record &record : records) {

@@ -12,9 +12,7 @@ namespace daybook {
 Result<QList<Record>> trackerRecords(const RecordReader &reader)
 {
     TRY_ASSIGN(const auto trackers, reader.records(trackerCollection().name));
-    TRY_ASSIGN(const auto settings,
-               reader.records(Query(trackerSettingCollection().name)
-                                  .where(u"kind"_s, Query::NotEqual, QString(settingkind::importClaim))));
+    TRY_ASSIGN(const auto settings, reader.records(trackerSettingCollection().name));
     TRY_ASSIGN(const auto rules, reader.records(recurrenceCollection().name));
     return trackers + settings + rules;
 }

@@ -1,6 +1,7 @@
 #include "models/store/importclaims.h"
 
-#include "models/tracker/trackersettings.h"
+#include "models/store/daybookschema.h"
+#include "models/tracker/tracker.h"
 
 #include <DaybookSync/RecordStore>
 
@@ -10,8 +11,15 @@ namespace daybook {
 
 namespace {
 
-/// Keeps a record below coreRecordBytes, even if all its entries are paired.
-constexpr qsizetype maxEntriesPerClaim = 200;
+// A claim consists of records of profileCollection(), which only an import reads. All versions ignore a
+// record whose `profile` is no JSON.
+constexpr QLatin1StringView entriesSignature("claim");
+constexpr QLatin1StringView pairsSignature("claim-pairs");
+/// A withdrawn record is kept, because RecordStore::isCreatedHere() would not outlast a deletion and a redo.
+constexpr QLatin1StringView withdrawnIds("-");
+
+/// Keeps a record below coreRecordBytes. It is even, so that a pair stays in one record.
+constexpr qsizetype maxIdsPerRecord = 500;
 
 QString packIds(const QList<RecordId> &ids)
 {
@@ -21,36 +29,37 @@ QString packIds(const QList<RecordId> &ids)
     return QString::fromLatin1(bytes.toBase64());
 }
 
-QList<RecordId> unpackIds(const Record &claim, const QString &name)
+QList<RecordId> unpackIds(const Record &claim)
 {
     constexpr qsizetype uuidSize = 16;
-    const QByteArray bytes =
-        QByteArray::fromBase64(membersOf(claim.fields.value(u"value"_s)).get<QString>(name).toLatin1());
+    const QByteArray bytes = QByteArray::fromBase64(claim.fields.get<QString>(u"profile"_s).toLatin1());
     QList<RecordId> ids;
     for (qsizetype start = 0; start + uuidSize <= bytes.size(); start += uuidSize)
-        ids += RecordId(QUuid::fromRfc4122(bytes.sliced(start, uuidSize)));
+        ids += RecordId(QUuid::fromRfc4122(QByteArrayView(bytes).sliced(start, uuidSize)));
     return ids;
+}
+
+Fields withdrawn(Fields claim) { return claim.set(u"profile"_s, QString(withdrawnIds)); }
+
+Query claimsWith(QLatin1StringView signature)
+{
+    return Query(profileCollection().name)
+        .where(u"signature"_s, Query::Equal, QString(signature))
+        .where(u"profile"_s, Query::NotEqual, QString(withdrawnIds));
 }
 
 QString fileKeyOf(const QByteArray &fingerprint) { return QString::fromLatin1(fingerprint.left(8).toHex()); }
 
-bool isOfFile(const Record &claim, const QByteArray &fingerprint)
+Query claimsOfFile(const QByteArray &fingerprint, QLatin1StringView signature = entriesSignature)
 {
-    return claim.fields.get<QString>(u"sensor"_s) == fileKeyOf(fingerprint);
-}
-
-Result<QList<Record>> readClaims(const RecordReader &reader)
-{
-    return reader.records(Query(trackerSettingCollection().name)
-                              .where(u"kind"_s, Query::Equal, QString(settingkind::importClaim))
-                              .where(u"value"_s, Query::NotEqual, {}));
+    return claimsWith(signature).where(u"variant"_s, Query::Equal, fileKeyOf(fingerprint));
 }
 
 enum class Claimant { ThisDevice, OtherDevice };
 
-Result<QList<Record>> claimsOf(const RecordStore &store, Claimant claimant)
+Result<QList<Record>> readClaims(const RecordStore &store, const Query &query, Claimant claimant)
 {
-    TRY_ASSIGN(const QList<Record> all, readClaims(store));
+    TRY_ASSIGN(const QList<Record> all, store.records(query));
     QList<Record> claims;
     for (const Record &claim : all) {
         TRY_ASSIGN(const bool isCreatedHere, store.isCreatedHere(claim.id));
@@ -63,90 +72,122 @@ Result<QList<Record>> claimsOf(const RecordStore &store, Claimant claimant)
 
 } // namespace
 
-Result<QList<RecordChange>> claimChanges(const RecordStore &store, const QByteArray &fingerprint,
-                                         const QList<Entry> &entries)
+void ImportClaim::add(const RecordId &id, const Fields &entry)
 {
-    TRY_ASSIGN(const QList<Record> claims, claimsOf(store, Claimant::ThisDevice));
-    QSet<RecordId> claimed;
+    Lists &lists = m_listsByTracker[entry.get<QString>(u"tracker"_s)];
+    lists.entries += id;
+    if (entry.contains(u"importedRow"_s))
+        lists.pairs << id << EntryFields::from(entry).importedRow;
+}
+
+void ImportClaim::addWritten(const QList<RecordChange> &changes)
+{
+    for (const RecordChange &change : changes) {
+        if (change.after && change.collection == entryCollection().name)
+            add(change.id, *change.after);
+    }
+}
+
+Result<void> ImportClaim::addStored(const RecordStore &store, QSet<RecordId> ids)
+{
+    if (ids.isEmpty())
+        return {};
+    for (const Lists &written : std::as_const(m_listsByTracker)) {
+        for (const RecordId &id : written.entries)
+            ids.remove(id);
+    }
+    TRY_ASSIGN(const auto claims, readClaims(store, claimsWith(entriesSignature), Claimant::ThisDevice));
     for (const Record &claim : claims) {
-        for (const QList<RecordId> ids = unpackIds(claim, u"entries"_s) + unpackIds(claim, u"pairs"_s);
-             const RecordId &id : ids)
-            claimed += id;
+        for (const QList<RecordId> claimed = unpackIds(claim); const RecordId &id : claimed)
+            ids.remove(id);
     }
-    QMap<RecordId, QList<Entry>> byTracker;
-    for (const Entry &entry : entries) {
-        const RecordId &row = entry.fields.importedRow;
-        if (!claimed.contains(entry.id) || (!row.isNull() && !claimed.contains(row)))
-            byTracker[entry.fields.trackerId] += entry;
+    QList<RecordId> unclaimed = ids.values();
+    std::sort(unclaimed.begin(), unclaimed.end()); // Adjacent ids share database pages.
+    for (qsizetype start = 0; start < unclaimed.size(); start += maxIdsPerRecord) {
+        TRY_ASSIGN(const auto records,
+                   store.recordsById(entryCollection().name, unclaimed.mid(start, maxIdsPerRecord)));
+        for (const Record &record : records)
+            add(record.id, record.fields);
     }
-    const Collection &settings = trackerSettingCollection();
+    return {};
+}
+
+Result<QList<RecordChange>> ImportClaim::save(RecordStore &store) const
+{
+    const QString &collection = profileCollection().name;
     QList<RecordChange> changes;
-    for (const auto &[trackerId, all] : std::as_const(byTracker).asKeyValueRange()) {
-        for (qsizetype start = 0; start < all.size(); start += maxEntriesPerClaim) {
-            QList<RecordId> ids;
-            QList<RecordId> pairs;
-            for (const QList<Entry> part = all.mid(start, maxEntriesPerClaim); const Entry &entry : part) {
-                ids += entry.id;
-                if (!entry.fields.importedRow.isNull())
-                    pairs << entry.id << entry.fields.importedRow;
+    for (const auto &[tracker, lists] : m_listsByTracker.asKeyValueRange()) {
+        for (const auto &[signature, ids] :
+             {std::pair(pairsSignature, lists.pairs), std::pair(entriesSignature, lists.entries)}) {
+            for (qsizetype start = 0; start < ids.size(); start += maxIdsPerRecord) {
+                const Fields claim{{u"signature"_s, QString(signature)},
+                                   {u"variant"_s, fileKeyOf(m_fingerprint)},
+                                   {u"trackers"_s, tracker},
+                                   {u"profile"_s, packIds(ids.mid(start, maxIdsPerRecord))}};
+                TRY_ASSIGN(const RecordId id, store.create(collection, claim));
+                changes.append({id, withdrawn(claim), claim, collection});
             }
-            const RecordId id = RecordId::random(*store.handle().random);
-            // All versions ignore a setting of an unknown kind that has a sensor.
-            const Fields claim{
-                {u"tracker"_s, trackerId.toString()},
-                {u"kind"_s, QString(settingkind::importClaim)},
-                {u"sensor"_s, fileKeyOf(fingerprint)},
-                {u"value"_s, objectOf({{u"entries"_s, packIds(ids)}, {u"pairs"_s, packIds(pairs)}})}};
-            changes.append({id, settings.implicitState(claim), claim, settings.name});
         }
     }
     return changes;
 }
 
-Result<QList<RecordChange>> withdrawalChanges(const RecordStore &store, const QByteArray &fingerprint)
+Result<bool> isFileClaimedHere(const RecordStore &store, const QByteArray &fingerprint)
 {
-    TRY_ASSIGN(const QList<Record> claims, claimsOf(store, Claimant::ThisDevice));
-    QList<RecordChange> changes;
-    for (const Record &claim : claims) {
-        if (isOfFile(claim, fingerprint))
-            changes.append({claim.id, claim.fields, claim.collection.implicitState(claim.fields),
-                            claim.collection.name});
-    }
-    return changes;
+    TRY_ASSIGN(const auto claims, readClaims(store, claimsOfFile(fingerprint), Claimant::ThisDevice));
+    return !claims.isEmpty();
 }
 
 Result<bool> isFileClaimed(const RecordReader &reader, const QByteArray &fingerprint)
 {
-    TRY_ASSIGN(const QList<Record> claims, readClaims(reader));
-    return std::ranges::any_of(claims, [&](const Record &claim) { return isOfFile(claim, fingerprint); });
+    TRY_ASSIGN(const QList<Record> claims, reader.records(claimsOfFile(fingerprint).limit(1)));
+    return !claims.isEmpty();
 }
 
-Result<QSet<RecordId>> entriesClaimedElsewhere(const RecordStore &store)
+Result<void> withdrawClaim(RecordStore &store, const QByteArray &fingerprint,
+                           const QList<RecordId> &trackerIds)
 {
-    TRY_ASSIGN(const QList<Record> claims, claimsOf(store, Claimant::OtherDevice));
+    QList<RecordChange> changes;
+    for (const QLatin1StringView signature : {entriesSignature, pairsSignature}) {
+        TRY_ASSIGN(const auto claims,
+                   readClaims(store, claimsOfFile(fingerprint, signature), Claimant::ThisDevice));
+        for (const Record &claim : claims) {
+            const auto trackerId = RecordId::fromString(claim.fields.get<QString>(u"trackers"_s));
+            if (trackerIds.isEmpty() || trackerIds.contains(trackerId.value_or(defaultTracker().id)))
+                changes.append({claim.id, claim.fields, withdrawn(claim.fields), claim.collection.name});
+        }
+    }
+    return store.applyInBatches(MutationKind::Edit, changes);
+}
+
+Result<QList<RecordId>> entriesClaimedElsewhere(const RecordStore &store)
+{
+    TRY_ASSIGN(const auto claims, readClaims(store, claimsWith(entriesSignature), Claimant::OtherDevice));
     QList<RecordId> ids;
     for (const Record &claim : claims)
-        ids += unpackIds(claim, u"entries"_s);
-    return QSet<RecordId>(ids.cbegin(), ids.cend());
+        ids += unpackIds(claim);
+    return ids;
 }
 
-Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader)
+Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader, const QSet<RecordId> &ids)
 {
-    TRY_ASSIGN(const QList<Record> claims, readClaims(reader));
+    TRY_ASSIGN(const QList<Record> claims, reader.records(claimsWith(entriesSignature)));
     QHash<RecordId, QSet<QString>> files;
     for (const Record &claim : claims) {
-        for (const QList<RecordId> ids = unpackIds(claim, u"entries"_s); const RecordId &id : ids)
-            files[id] += claim.fields.get<QString>(u"sensor"_s);
+        for (const QList<RecordId> claimed = unpackIds(claim); const RecordId &id : claimed) {
+            if (ids.contains(id))
+                files[id] += claim.fields.get<QString>(u"variant"_s);
+        }
     }
     return files;
 }
 
 Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader)
 {
-    TRY_ASSIGN(const QList<Record> claims, readClaims(reader));
+    TRY_ASSIGN(const QList<Record> claims, reader.records(claimsWith(pairsSignature)));
     QMultiHash<RecordId, RecordId> rowsByEntry;
     for (const Record &claim : claims) {
-        const QList<RecordId> pairs = unpackIds(claim, u"pairs"_s);
+        const QList<RecordId> pairs = unpackIds(claim);
         for (qsizetype i = 0; i + 1 < pairs.size(); i += 2)
             rowsByEntry.insert(pairs[i], pairs[i + 1]);
     }
@@ -156,6 +197,12 @@ Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader)
             rowsByEntry.remove(record.id);
     }
     return QSet<RecordId>(rowsByEntry.cbegin(), rowsByEntry.cend());
+}
+
+Query withoutClaims(Query query)
+{
+    return query.where(u"signature"_s, Query::NotEqual, QString(entriesSignature))
+        .where(u"signature"_s, Query::NotEqual, QString(pairsSignature));
 }
 
 } // namespace daybook

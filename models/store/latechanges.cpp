@@ -54,20 +54,19 @@ Result<void> showFieldsOf(EntryStore &store, const QList<RecordId> &ids)
 /// Restores the entries of an undone import that a file on another device contains too.
 Result<qint64> restoreClaimedEntries(EntryStore &store)
 {
-    TRY_ASSIGN(const QSet<RecordId> claimed, entriesClaimedElsewhere(store));
-    const QList<RecordId> all = claimed.values();
-    constexpr qsizetype pageSize = 500;
+    TRY_ASSIGN(const QList<RecordId> claimed, entriesClaimedElsewhere(store));
+    if (claimed.isEmpty())
+        return 0;
+    TRY_ASSIGN(const auto deleted, store.deletedRecords(entryCollection().name, store.progress()));
+    QSet<RecordId> removed;
+    for (const DeletedRecord &record : deleted) {
+        if (record.revision.reason == RevisionReason::BulkInsertUndone)
+            removed += record.id;
+    }
     QList<RecordId> undone;
-    for (qsizetype start = 0; start < all.size(); start += pageSize) {
-        TRY(store.progress().check());
-        TRY_ASSIGN(const QList<IdState> states, store.idStates(all.mid(start, pageSize)));
-        for (qsizetype i = 0; i < states.size(); ++i) {
-            if (states[i] != IdState::Deleted)
-                continue;
-            TRY_ASSIGN(const bool isUndone, isRemovedByUndo(store, all[start + i]));
-            if (isUndone)
-                undone += all[start + i];
-        }
+    for (const RecordId &id : claimed) {
+        if (removed.remove(id))
+            undone += id;
     }
     if (undone.isEmpty())
         return 0;

@@ -11,11 +11,11 @@ namespace {
 
 constexpr int maxReadEntries = 2000; ///< of each other tracker
 
-/// Returns the transfers of all \p trackers but \p skipped that can have their other side on \p days.
-Result<QList<TransferSide>> readTransfers(const RecordReader &reader, const TrackerList &trackers,
-                                          const Tracker &skipped, const DateRange &days)
+/// Returns the payments of all \p trackers but \p skipped that can have their other side on \p days.
+Result<QList<TransferSide>> readSides(const RecordReader &reader, const TrackerList &trackers,
+                                      const Tracker &skipped, const DateRange &days)
 {
-    QList<TransferSide> transfers;
+    QList<TransferSide> sides;
     for (const QList<Tracker> listed = trackers.listed(); const Tracker &tracker : listed) {
         if (tracker.id == skipped.id || !tracker.spendingField())
             continue;
@@ -25,12 +25,11 @@ Result<QList<TransferSide>> readTransfers(const RecordReader &reader, const Trac
         TRY_ASSIGN(const QList<Record> records, reader.records(filter.toQuery().limit(maxReadEntries)));
         for (const Record &record : records) {
             const Entry entry = Entry::from(record);
-            if (const auto payment = paymentOf(tracker, entry.fields);
-                payment && payment->kind == PaymentKind::Transfer)
-                transfers.append({entry, *payment});
+            if (const auto payment = paymentOf(tracker, entry.fields); payment && canBeTransferSide(entry))
+                sides.append({entry, *payment});
         }
     }
-    return transfers;
+    return sides;
 }
 
 } // namespace
@@ -58,7 +57,7 @@ Result<void> addTransferSides(const RecordReader &reader, const TrackerList &tra
     if (!tracker.spendingField() || std::ranges::none_of(entries, &Entry::hasImportedRow))
         return {};
     const DateRange days{entries.first().fields.recordedAt.date(), entries.last().fields.recordedAt.date()};
-    TRY_ASSIGN(QList<TransferSide> sides, readTransfers(reader, trackers, tracker, days));
+    TRY_ASSIGN(QList<TransferSide> sides, readSides(reader, trackers, tracker, days));
     QSet<RecordId> questioned;
     for (const UnlikelyEntry &other : std::as_const(unlikely))
         questioned += other.entry.id;
@@ -66,22 +65,25 @@ Result<void> addTransferSides(const RecordReader &reader, const TrackerList &tra
         const auto payment = paymentOf(tracker, entry.fields);
         if (!payment || !canBeTransferSide(entry) || questioned.contains(entry.id))
             continue;
-        // The payments take the place of a file's known rows, which only a transfer can match.
         sides.append({entry, *payment, payment->kind == PaymentKind::Transfer ? 0 : sides.size() + 1});
     }
-    const auto pairs = matchTransferSides(sides, days);
+    const auto pairs = matchStoredSides(sides);
     if (pairs.isEmpty())
         return {};
-    TRY_ASSIGN(const auto files, claimingFiles(reader));
-    for (const auto &[side, transfer] : pairs) {
-        // An import has judged the rows of its own file.
-        if (files.value(side.entry.id).intersects(files.value(transfer.entry.id)))
+    QSet<RecordId> ids;
+    for (const auto &[side, other] : pairs)
+        ids << side.entry.id << other.entry.id;
+    TRY_ASSIGN(const auto files, claimingFiles(reader, ids));
+    for (const auto &[side, other] : pairs) {
+        // An import has judged the rows of its own file. Without a claim, the file of an entry is unknown.
+        const bool areFilesKnown = files.contains(side.entry.id) && files.contains(other.entry.id);
+        if (areFilesKnown ? files[side.entry.id].intersects(files[other.entry.id]) : !other.isTransfer())
             continue;
         unlikely.append({side.entry,
                          {.reason = UnusualValue::Reason::TransferSide,
                           .field = *tracker.spendingField(),
-                          .value = {transfer.payment.amount, transfer.payment.currency},
-                          .adjacentTime = transfer.entry.fields.recordedAt.date()}});
+                          .value = {other.payment.amount, other.payment.currency},
+                          .adjacentTime = other.entry.fields.recordedAt.date()}});
     }
     return {};
 }

@@ -15,7 +15,6 @@ inline constexpr QLatin1StringView skippedDay("skip");
 inline constexpr QLatin1StringView goal("goal");
 inline constexpr QLatin1StringView constant("constant");
 inline constexpr QLatin1StringView sensor("sensor");
-inline constexpr QLatin1StringView importClaim("import"); ///< see importclaims.h; no part of a Tracker
 } // namespace settingkind
 
 /// Converts \p setting of trackerSettingCollection(), unless it has one of the kinds above.

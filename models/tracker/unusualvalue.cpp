@@ -48,7 +48,7 @@ QString UnusualValue::question(const QLocale &locale) const
                    "Another device has added %1 to this transfer, so it counts now. Is that correct?")
             .arg(formatQuantity(field, value, locale));
     case Reason::TransferSide:
-        return Plausibility::tr("This may be the other side of the transfer of %1 on %2. Does it count?")
+        return Plausibility::tr("This may be a transfer, with the %1 of %2 as its other side. Does it count?")
             .arg(formatQuantity(field, value, locale),
                  locale.toString(adjacentTime.date(), QLocale::ShortFormat));
     case Reason::UnusualPortion:

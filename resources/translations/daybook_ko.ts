@@ -4183,8 +4183,8 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>다른 기기에서 이 이체에 %1을(를) 추가하여 이제 합계에 포함됩니다. 맞나요?</translation>
     </message>
     <message>
-        <source>This may be the other side of the transfer of %1 on %2. Does it count?</source>
-        <translation>%2의 %1 이체의 상대편 항목일 수 있습니다. 합계에 포함할까요?</translation>
+        <source>This may be a transfer, with the %1 of %2 as its other side. Does it count?</source>
+        <translation>이체일 수 있으며, %2의 %1이(가) 상대편 항목으로 보입니다. 합계에 포함할까요?</translation>
     </message>
 </context>
 <context>
@@ -6250,10 +6250,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Budget for “%1”</source>
         <translation>“%1” 예산</translation>
-    </message>
-    <message>
-        <source>Imported file</source>
-        <translation>가져온 파일</translation>
     </message>
     <message>
         <source>New name of the label “%1”</source>

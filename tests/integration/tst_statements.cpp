@@ -106,7 +106,7 @@ private Q_SLOTS:
             A: import FOLDER/account.csv OPTIONS
             B: import FOLDER/card.csv OPTIONS --row 3=transfer
             sync
-            AB: stats Money => Entry of 2026-02-24: This may be the other side of the transfer of 163.50 .* --as transfer
+            AB: stats Money => Entry of 2026-02-24: This may be a transfer, with the 163.50 .* other side.* --as transfer
             A: edit @BILL --as transfer
             sync
             AB: stats Money => ^(?!.*other side)
@@ -117,11 +117,34 @@ private Q_SLOTS:
             A: import FOLDER/account.csv OPTIONS
             B: import FOLDER/card.csv --tracker Card --accept --set signs=reverse --row 3=transfer
             sync
-            AB: stats Money => other side of the transfer
+            AB: stats Money => may be a transfer
             A: edit @BILL --confirm
             sync
             AB: stats Money => ^(?!.*other side)
             AB: stats Money --json => "spending": 903.5,)x");
+        row("spending and income from offline devices are offered after the sync", R"x(
+            A: import FOLDER/account.csv OPTIONS
+            B: import FOLDER/card.csv OPTIONS --set received=income
+            sync
+            AB: stats Money => Entry of 2026-02-24: This may be a transfer
+            A: edit @BILL --as transfer
+            A: stats Money => may be a transfer
+            A: edit @REPAYMENT --as transfer
+            sync
+            AB: stats Money => ^(?!.*other side)
+            AB: stats Money --json => "income": 0,.*"spending": 903.5,)x");
+        row("spending and income that the user has kept apart are not offered again", R"x(
+            A: import FOLDER/account.csv OPTIONS
+            sync
+            B: import FOLDER/card.csv OPTIONS --set received=income --transfers confirm --set separate=3 => ; rejected
+            sync
+            AB: stats Money => ^(?!.*other side)
+            AB: stats Money --json => "income": 163.5,.*"spending": 1067,)x");
+        row("a salary and a rent of one file are no transfer", R"x(
+            file 1.csv: Date,Text,Amount|2026-01-10,WAGES,480|2026-01-11,LANDLORD,-480|2026-01-12,KIOSK,-3
+            B: import FOLDER/1.csv OPTIONS --set received=income
+            sync
+            AB: stats Money => ^(?!.*other side))x");
         row("a bill that is paid from savings is no other side", R"x(
             file 1.csv: Date,Text,Amount|2026-01-10,FROM SAVINGS,480|2026-01-11,GARAGE,-480|2026-01-12,KIOSK,-3
             B: import FOLDER/1.csv OPTIONS --row 1=transfer

@@ -325,8 +325,7 @@ QString settingKindTitle(const Fields &setting, const Tracker &tracker)
                                         {settingkind::skippedDay, TrackerRecord::tr("Skipped day")},
                                         {settingkind::goal, TrackerRecord::tr("Goal")},
                                         {settingkind::constant, TrackerRecord::tr("Constant")},
-                                        {settingkind::sensor, TrackerRecord::tr("Sensor unit")},
-                                        {settingkind::importClaim, TrackerRecord::tr("Imported file")}};
+                                        {settingkind::sensor, TrackerRecord::tr("Sensor unit")}};
     return titles.value(setting.get<QString>(u"kind"_s), TrackerRecord::tr("Setting"));
 }
 
@@ -336,8 +335,6 @@ QString trackerSettingText(const Fields &setting, const Tracker &tracker, const 
     if (setting.get<QString>(u"kind"_s) == settingkind::skippedDay)
         return TrackerRecord::tr("%1: %2").arg(locale.toString(from, dateFormat(locale)),
                                                yesOrNoText(setting.contains(u"value"_s)));
-    if (setting.get<QString>(u"kind"_s) == settingkind::importClaim)
-        return yesOrNoText(setting.contains(u"value"_s));
     if (const SettingText text = subjectSettingText(setting, tracker, locale); !text.title.isEmpty())
         return text.value;
 

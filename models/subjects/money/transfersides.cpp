@@ -5,6 +5,7 @@
 
 #include <QRegularExpression>
 
+#include <functional>
 #include <map>
 
 using namespace Qt::StringLiterals;
@@ -29,20 +30,24 @@ bool looksLikeRefund(const TransferSide &sent, const TransferSide &received)
     return isOrdered && shop.accounts == payer.accounts && payer.words.split(u' ').contains(name);
 }
 
+bool isCalledRefund(const TransferSide &received)
+{
+    static const QRegularExpression refund(
+        uR"(\b(refund|erstattung|rückerstattung|retoure|remboursement|reembolso|rimborso)|환불)"_s,
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
+    return received.entry.fields.note.contains(refund);
+}
+
 bool canBeOneTransfer(const TransferSide &sent, const TransferSide &received, DateRange days)
 {
     const int rowCount = int(sent.number > 0) + int(received.number > 0);
-    if (sent.payment.currency != received.payment.currency ||
-        (rowCount == 2 && sent.account == received.account))
+    if (rowCount == 2 && sent.account == received.account)
         return false;
     if (rowCount == 0) // These sides only need to be taken, so that no row gets one of them.
         return sent.isTransfer() && received.isTransfer();
     if (sent.isTransfer() || received.isTransfer())
         return true;
-    static const QRegularExpression refund(
-        uR"(\b(refund|erstattung|rückerstattung|retoure|remboursement|reembolso|rimborso)|환불)"_s,
-        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
-    if ((sent.isStored && received.isStored) || received.entry.fields.note.contains(refund))
+    if ((sent.isStored && received.isStored) || isCalledRefund(received))
         return false;
     // An entry from before or after the file can belong to the same account.
     const QDate day = dayOfSide(sent.number == 0 ? sent : received);
@@ -50,16 +55,17 @@ bool canBeOneTransfer(const TransferSide &sent, const TransferSide &received, Da
     return isOtherAccount || !looksLikeRefund(sent, received);
 }
 
-} // namespace
-
-bool canBeTransferSide(const Entry &entry)
+bool canStoredBeOneTransfer(const TransferSide &sent, const TransferSide &received)
 {
-    return entry.fields.value(transferKey) ||
-           (entry.hasImportedRow() && !entry.fields.isConfirmed && entry.fields.parts.isEmpty());
+    if (sent.isTransfer() || received.isTransfer())
+        return true;
+    // A refund offsets the other side already, so the totals are right.
+    return received.payment.kind == PaymentKind::Income && !isCalledRefund(received) &&
+           !looksLikeRefund(sent, received);
 }
 
-QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<TransferSide> &sides,
-                                                                DateRange days)
+SidePairs matchSides(const QList<TransferSide> &sides,
+                     const std::function<bool(const TransferSide &, const TransferSide &)> &canMatch)
 {
     std::multimap<std::pair<qint64, QDate>, const TransferSide *> receipts;
     for (const TransferSide &side : sides) {
@@ -75,7 +81,7 @@ QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<Tran
         const auto end = receipts.upper_bound({sent.payment.outflow(), day.addDays(maxBookingDelay)});
         for (int i = 0; other != end && i < maxCandidates; ++other, ++i) {
             const TransferSide &received = *other->second;
-            if (canBeOneTransfer(sent, received, days))
+            if (sent.payment.currency == received.payment.currency && canMatch(sent, received))
                 possible.emplace(std::pair(int(!sent.isTransfer()) + int(!received.isTransfer()),
                                            std::abs(day.daysTo(dayOfSide(received)))),
                                  std::pair(&sent, &received));
@@ -90,10 +96,28 @@ QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<Tran
         taken << row << other;
         if (row->number == 0)
             std::swap(row, other);
-        if (rank.first > 0)
+        if (rank.first > 0 && row->number > 0)
             pairs.insert(row->number, {*row, *other});
     }
     return pairs.values();
+}
+
+} // namespace
+
+bool canBeTransferSide(const Entry &entry)
+{
+    return entry.fields.value(transferKey) ||
+           (entry.hasImportedRow() && !entry.fields.isConfirmed && entry.fields.parts.isEmpty());
+}
+
+SidePairs matchTransferSides(const QList<TransferSide> &sides, DateRange days)
+{
+    return matchSides(sides, std::bind_back(canBeOneTransfer, days));
+}
+
+SidePairs matchStoredSides(const QList<TransferSide> &sides)
+{
+    return matchSides(sides, canStoredBeOneTransfer);
 }
 
 } // namespace daybook

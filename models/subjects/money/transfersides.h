@@ -21,9 +21,12 @@ struct TransferSide
 /// Returns false if the user has decided that the stored \p entry is no transfer, or no bank has it.
 bool canBeTransferSide(const Entry &entry);
 
+using SidePairs = QList<std::pair<TransferSide, TransferSide>>;
+
 /// Pairs \p sides one to one, and returns the pairs of which at least one side is not a transfer yet. The
 /// first side of a pair is a row. \p days are the dates of the file.
-QList<std::pair<TransferSide, TransferSide>> matchTransferSides(const QList<TransferSide> &sides,
-                                                                DateRange days);
+SidePairs matchTransferSides(const QList<TransferSide> &sides, DateRange days);
+/// Works like matchTransferSides() for stored entries. The first side of a pair is an entry with a `number`.
+SidePairs matchStoredSides(const QList<TransferSide> &sides);
 
 } // namespace daybook

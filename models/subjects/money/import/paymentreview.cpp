@@ -185,8 +185,8 @@ void PaymentReview::offer(const TransferSide &row, const TransferSide &other, co
                                .isRejected = isRejected,
                                .isOtherSide = true});
     for (const TransferSide *side : {&row, &other}) {
-        // Only a transfer would cause the same offer again, so only its rejected side needs a mark.
-        if (side->isTransfer() || (isRejected && !row.isTransfer() && !other.isTransfer()))
+        // A mark on one side prevents the same offer, so a stored entry gets it only if it has to.
+        if (side->isTransfer() || (isRejected && side->isStored && !row.isTransfer() && !other.isTransfer()))
             continue;
         const EntryFields marked = withTransferMark(trackerOf(*side), side->entry.fields, !isRejected);
         if (side->isStored)
