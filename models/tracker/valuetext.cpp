@@ -65,23 +65,6 @@ QString formatDuration(const Rational &magnitude, const QLocale &locale)
     return seconds.sign() == 0 ? text : text + twoDigits(seconds);
 }
 
-/// Formats \p duration, which is in seconds, with the names of its units, such as `7 h 30 min`.
-QString spellDuration(const Rational &duration, const QLocale &locale)
-{
-    Rational seconds = duration.abs();
-    const Rational hours = takeMultiples(seconds, 3600);
-    const Rational minutes = takeMultiples(seconds, 60);
-    QStringList parts;
-    if (hours.sign() > 0)
-        parts += ValueText::tr("%1 h").arg(localizedNumber(hours.toString(), locale));
-    if (minutes.sign() > 0 || duration.sign() == 0)
-        parts += ValueText::tr("%1 min").arg(localizedNumber(minutes.toString(), locale));
-    if (seconds.sign() > 0)
-        parts += ValueText::tr("%1 s").arg(localizedNumber(seconds.toString(), locale));
-    const QString text = parts.join(u' ');
-    return duration.sign() < 0 ? locale.negativeSign() + text : text;
-}
-
 QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &locale)
 {
     const Rational exact = magnitude * Rational(poundsPerStone);
@@ -446,6 +429,22 @@ Result<Quantity> parseValue(const TrackerField &field, const QString &text, cons
         return valueError(u"the duration is ambiguous; write it with a colon"_s);
     TRY_ASSIGN(const Quantity value, parseNumberOrDuration(field, text, locale));
     return field.normalized(value);
+}
+
+QString spellDuration(const Rational &duration, const QLocale &locale)
+{
+    Rational seconds = duration.abs();
+    const Rational hours = takeMultiples(seconds, 3600);
+    const Rational minutes = takeMultiples(seconds, 60);
+    QStringList parts;
+    if (hours.sign() > 0)
+        parts += ValueText::tr("%1 h").arg(localizedNumber(hours.toString(), locale));
+    if (minutes.sign() > 0 || duration.sign() == 0)
+        parts += ValueText::tr("%1 min").arg(localizedNumber(minutes.toString(), locale));
+    if (seconds.sign() > 0)
+        parts += ValueText::tr("%1 s").arg(localizedNumber(seconds.toString(), locale));
+    const QString text = parts.join(u' ');
+    return duration.sign() < 0 ? locale.negativeSign() + text : text;
 }
 
 QString describeInput(const TrackerField &field, const QString &text, const QLocale &locale)

@@ -64,6 +64,9 @@ bool holdsMoney(const TrackerField &field);
 /// The result is TrackerField::normalized(). Fails with InvalidValue, also if there are durationMeanings().
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
 
+/// Formats \p duration, which is in seconds, with the names of its units, such as `7 h 30 min`.
+QString spellDuration(const Rational &duration, const QLocale &locale);
+
 /// Describes how parseValue() reads a duration, a refund or a calculation, such as `7 h 30 min` or `=
 /// €42.00`. Returns an empty string for any other \p text, and for invalid text.
 QString describeInput(const TrackerField &field, const QString &text, const QLocale &locale = {});

@@ -37,6 +37,8 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
     addAdditionalEditors();
 
     m_inputs->addInput(u"time"_s, tr("Ti&me"), m_time);
+    m_inputs->setTimeSource([this] { return m_time->recordedAt(); });
+    connect(m_time, &TimestampEdit::changed, m_inputs, &EntryInputs::updateDescriptions);
     m_note->setObjectName(u"noteEdit"_s);
     m_note->setAccessibleName(fieldTitle(u"note"_s));
     m_note->setTabChangesFocus(true);

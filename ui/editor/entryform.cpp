@@ -44,6 +44,8 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     m_time->setObjectName(u"quickEntryTime"_s);
     m_time->followClock();
     m_inputs->addInput(u"time"_s, tr("Ti&me"), m_time);
+    m_inputs->setTimeSource([this] { return m_time->recordedAt(); });
+    connect(m_time, &TimestampEdit::changed, m_inputs, &EntryInputs::updateDescriptions);
     auto *addButton = new QPushButton(tr("A&dd"));
     addButton->setObjectName(u"quickEntrySaveButton"_s);
     addButton->setToolTip(tr("Save the entry (Enter)"));

@@ -160,7 +160,8 @@ void EntryInputs::createValueInputs(QList<ValueInput *> &inputs, QWidget *predec
     while (inputs.size() < m_fields.size()) {
         QWidget *previous = inputs.isEmpty() ? predecessor : inputs.last()->lastInTabOrder();
         const QString number = inputs.isEmpty() ? QString() : QString::number(inputs.size() + 1);
-        auto *input = new ValueInput(m_namePrefix + objectName + number, this);
+        auto *input = new ValueInput(m_namePrefix + objectName + number,
+                                     std::bind_front(&EntryInputs::describe, this), this);
         m_layout->insertWidget(m_layout->indexOf(previous->parentWidget()) + 1, input);
         inputs += input;
         input->setTabOrderAfter(previous);
@@ -172,6 +173,21 @@ void EntryInputs::createValueInputs(QList<ValueInput *> &inputs, QWidget *predec
                 distributeText(position, text, m_fields.size() - position);
         });
     }
+}
+
+void EntryInputs::updateDescriptions()
+{
+    for (ValueInput *input : std::as_const(m_valueInputs))
+        input->updateDescription();
+}
+
+QString EntryInputs::describe(const TrackerField &field, const QString &text) const
+{
+    if (m_timeSource && field.isDuration()) {
+        if (const Result<EntryTime> time = m_timeSource())
+            return describeInputAt(m_tracker, field, text, locale(), *time);
+    }
+    return describeInput(field, text, locale());
 }
 
 QString EntryInputs::BoundInput::name() const
@@ -695,7 +711,7 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     if (!recordedAt)
         return showError(u"time"_s, recordedAt.error().detail);
     entry.recordedAt = *recordedAt;
-    for (const BoundInput &bound : boundInputs())
+    for (const BoundInput &bound : m_timeSource ? boundInputs() : QList<BoundInput>())
         applyClockChange(shownTracker(), {bound.field}, bound.input->text(), locale(), entry);
     if (!applyDefaultValue(entry, otherTexts.value(u"note"_s)))
         return {};

@@ -8,6 +8,8 @@
 
 #include <functional>
 
+#include <functional>
+
 class QCheckBox;
 class QHBoxLayout;
 
@@ -48,6 +50,10 @@ public:
     void setExternalInput(const QString &field, QWidget *input) { m_inputs[field] = input; }
     /// Hides or shows \p input, which addInput() has added, and its caption.
     void setInputHidden(QWidget *input, bool hidden);
+
+    /// Makes a duration follow the clock changes around the result of \p source; see applyClockChange().
+    void setTimeSource(std::function<Result<EntryTime>()> source) { m_timeSource = std::move(source); }
+    void updateDescriptions(); ///< Call it after the result of the time source has changed.
 
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
     /// Sets the \p labels to suggest if there is no lookup.
@@ -118,6 +124,7 @@ private:
 
     QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
     void createValueInputs(QList<ValueInput *> &inputs, QWidget *predecessor, const QString &objectName);
+    QString describe(const TrackerField &field, const QString &text) const;
     QList<BoundInput> boundInputs() const;
     std::optional<Tracker> chosenTracker() const;
     void updateTracker();
@@ -168,6 +175,7 @@ private:
     ValueInput *m_incomeInput = nullptr; ///< alternates with the first input; null without m_amountSwitch
     QMap<QString, QWidget *> m_inputs;   ///< by the name of the entry field
 
+    std::function<Result<EntryTime>()> m_timeSource;
     const EntryLookup *m_lookup = nullptr;
     TrackerList m_trackers;
     QDate m_today;

@@ -248,6 +248,7 @@ void TimestampEdit::updateCandidates()
     m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(*m_initial.time()));
     const bool needsNote = isLocalZone ? m_candidates.isEmpty() : !typed->utcOffset;
     m_offset->setVisible(needsNote && !m_isFollowingClock);
+    Q_EMIT changed();
 }
 
 Result<EntryTime> TimestampEdit::recordedAt() const

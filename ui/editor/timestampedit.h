@@ -52,6 +52,9 @@ public:
     Draft draft() const;
     void setDraft(const Draft &draft);
 
+Q_SIGNALS:
+    void changed(); ///< Emitted after recordedAt() can have another date or time of day.
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 

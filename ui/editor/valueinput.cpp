@@ -32,8 +32,9 @@ QStringList ratingChoices(const TrackerField &field, const QLocale &locale)
 
 } // namespace
 
-ValueInput::ValueInput(const QString &name, QWidget *parent)
+ValueInput::ValueInput(const QString &name, Describer describe, QWidget *parent)
     : QWidget(parent),
+      m_describe(std::move(describe)),
       m_caption(new QLabel(this)),
       m_description(new QLabel(this)),
       m_lineEdit(new ValueEdit(this)),
@@ -150,9 +151,14 @@ void ValueInput::showText()
     const QSignalBlocker blocker(m_checkBox);
     m_checkBox->setChecked(point() > 0);
     m_buttons->setCurrentIndex(point() - 1);
+    updateDescription();
+}
+
+void ValueInput::updateDescription()
+{
     // The buttons of a long scale lack the words.
-    const QString description = m_editor == m_buttons ? m_field.ratingWords.value(point() - 1)
-                                                      : describeInput(m_field, text(), locale());
+    const QString description =
+        m_editor == m_buttons ? m_field.ratingWords.value(point() - 1) : m_describe(m_field, text());
     m_description->setText(description);
     m_lineEdit->setAccessibleDescription(description);
 }

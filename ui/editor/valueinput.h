@@ -4,6 +4,8 @@
 
 #include <QWidget>
 
+#include <functional>
+
 class QCheckBox;
 class QLabel;
 
@@ -12,7 +14,7 @@ namespace daybook {
 class ChoiceButtons;
 class ValueEdit;
 
-/// Edits one value of an entry below the name of its field. Shows describeInput() next to that name.
+/// Edits one value of an entry below the name of its field. Shows how the text is read next to that name.
 ///
 /// A check mark has a check box, a rating has buttons, and other fields have a line edit. In each case, the
 /// value is a text for parseValue(). A text that the box or the buttons cannot show, such as a stored rating
@@ -22,14 +24,18 @@ class ValueInput final : public QWidget
     Q_OBJECT
 
 public:
+    /// Returns how a text for a field is read; see describeInput().
+    using Describer = std::function<QString(const TrackerField &, const QString &)>;
+
     /// The line edit has the object name \p name. The other widgets append `CheckBox`, `Buttons` and
     /// `Description` to it.
-    explicit ValueInput(const QString &name, QWidget *parent = nullptr);
+    ValueInput(const QString &name, Describer describe, QWidget *parent = nullptr);
 
     /// Shows the editor for \p field, and keeps the text.
     void setField(const TrackerField &field);
     QString text() const; ///< empty if there is no value, as for an unchecked box
     void setText(const QString &text);
+    void updateDescription(); ///< Call it if the Describer can have another result for the same text.
     /// Returns true if text() differs from the text at the last markUnmodified(), which is initially empty.
     bool isModified() const { return text() != m_unmodifiedText; }
     void markUnmodified() { m_unmodifiedText = text(); }
@@ -52,6 +58,7 @@ private:
     void showText();
 
     TrackerField m_field;
+    Describer m_describe;
     QLabel *m_caption;
     QLabel *m_description;
     ValueEdit *m_lineEdit; ///< holds the text for all editors

@@ -24,6 +24,8 @@ DueItemDialog::DueItemDialog(const DueItem &item, const TrackerList &trackers, Q
     date->setObjectName(u"dueDateEdit"_s);
     date->setDate(item.day());
     m_inputs->addInput(u"date"_s, tr("&Date"), date);
+    m_inputs->setTimeSource([date] { return EntryTime(date->date()); });
+    connect(date, &QLineEdit::textChanged, m_inputs, &EntryInputs::updateDescriptions);
     QLabel *explanation = createHintLabel(tr("Your changes apply only to this entry."));
     explanation->setAlignment(Qt::AlignTop);
     addWidget(m_inputs);

@@ -269,7 +269,7 @@ void TodayPage::updateTabOrder()
 
 TrackerCard *TodayPage::createCard()
 {
-    auto *card = new TrackerCard(m_cardPage);
+    auto *card = new TrackerCard(m_clock, m_cardPage);
     card->setLookup(m_lookup);
     connect(card, &TrackerCard::dayCheckRequested, this, [this, card](QDate day, bool isChecked) {
         Q_EMIT dayCheckRequested(card->tracker().id, day, isChecked);

@@ -1,5 +1,6 @@
 #include "ui/today/trackercard.h"
 
+#include "models/subjects/sleep/clockchange.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/iconlabel.h"
@@ -15,6 +16,7 @@
 #include "ui/widgets/controls.h"
 #include "ui/widgets/painting.h"
 
+#include <DaybookSync/Clock>
 #include <DaybookSync/SyncBadge>
 
 #include <QBoxLayout>
@@ -44,8 +46,9 @@ QString fieldNamesOf(const Tracker &tracker)
 
 } // namespace
 
-TrackerCard::TrackerCard(QWidget *parent)
+TrackerCard::TrackerCard(const Clock &clock, QWidget *parent)
     : QWidget(parent),
+      m_clock(clock),
       m_icon(new IconLabel),
       m_sparklineArea(new QWidget),
       m_progressArea(new QWidget),
@@ -230,7 +233,7 @@ void TrackerCard::updateInput()
     else
         m_addButton->setText(tr("Add"));
     m_addButton->setAccessibleDescription(m_tracker.title());
-    m_reading->setText(describeInput(primary, text(), locale()));
+    m_reading->setText(describeInputAt(m_tracker, primary, text(), locale(), withLocalOffset(m_clock.now())));
     m_reading->setHidden(m_reading->text().isEmpty());
 }
 

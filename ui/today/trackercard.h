@@ -26,7 +26,8 @@ class TrackerCard final : public QWidget
     Q_OBJECT
 
 public:
-    explicit TrackerCard(QWidget *parent = nullptr);
+    /// \p clock must outlive the card.
+    explicit TrackerCard(const Clock &clock, QWidget *parent = nullptr);
 
     const Tracker &tracker() const { return m_tracker; }
     /// \p summary is empty while it is being loaded. Keeps the input.
@@ -70,6 +71,7 @@ private:
     void submitRating(int index);
     void explainInvalidInput();
 
+    const Clock &m_clock;
     Tracker m_tracker;
     Tracker m_typedFor; ///< the definition when the typing began; another device can change the units
     TrackerSummary m_summary;

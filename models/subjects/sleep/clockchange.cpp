@@ -63,4 +63,15 @@ void applyClockChange(const Tracker &tracker, const QList<TrackerField> &fields,
     }
 }
 
+QString describeInputAt(const Tracker &tracker, const TrackerField &field, const QString &text,
+                        const QLocale &locale, const EntryTime &recordedAt)
+{
+    const QString description = describeInput(field, text, locale);
+    EntryFields entry{.recordedAt = recordedAt};
+    if (!description.isEmpty())
+        applyClockChange(tracker, {field}, text, locale, entry);
+    const auto elapsed = entry.value(field.key);
+    return elapsed ? spellDuration(Rational(elapsed->number), locale) : description;
+}
+
 } // namespace daybook

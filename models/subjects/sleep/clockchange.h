@@ -9,5 +9,8 @@ namespace daybook {
 /// and the time of \p entry are set. See "Typed values" in trackers.md.
 void applyClockChange(const Tracker &tracker, const QList<TrackerField> &fields, const QString &text,
                       const QLocale &locale, EntryFields &entry);
+/// Works like describeInput() for \p field of \p tracker, but applies a clock change around \p recordedAt.
+QString describeInputAt(const Tracker &tracker, const TrackerField &field, const QString &text,
+                        const QLocale &locale, const EntryTime &recordedAt);
 
 } // namespace daybook

@@ -178,7 +178,7 @@ private Q_SLOTS:
     void cardKeepsUnitOfTypedText()
     {
         Tracker tracker = newTracker({.name = u"Run"_s, .fields = {{.key = u"run"_s, .unit = u"km"_s}}});
-        TrackerCard card;
+        TrackerCard card(m_clock);
         card.setTracker(tracker, {});
         std::optional<Quantity> stored;
         connect(&card, &TrackerCard::addRequested, this,
@@ -193,7 +193,7 @@ private Q_SLOTS:
 
     void cardTakesLongestJournalEntry()
     {
-        TrackerCard card;
+        TrackerCard card(m_clock);
         card.setTracker(predefined(u"journal"_s, QLocale(QLocale::German)), {});
         QString stored;
         connect(&card, &TrackerCard::addRequested, this,
@@ -210,7 +210,7 @@ private Q_SLOTS:
 
     void cardRecordsPartialFillUp()
     {
-        TrackerCard card;
+        TrackerCard card(m_clock);
         card.setTracker(predefined(u"car"_s, QLocale(QLocale::German)), {});
         EntryValues stored;
         connect(&card, &TrackerCard::addRequested, this,
