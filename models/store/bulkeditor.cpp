@@ -162,11 +162,10 @@ Result<qint64> BulkEditor::renameLabel(Tracker tracker, const LabelRename &renam
 Result<void> BulkEditor::deleteTracker(const Tracker &tracker)
 {
     TRY_ASSIGN(const auto ids, m_store.entryIds({.trackerId = tracker.id}, oldestFirst));
-    TRY_ASSIGN(const QDate day, m_store.today());
-    Tracker deleted = tracker;
-    deleted.setState(TrackerState::Deleted, day);
-    // A tracker without a record disappears with its entries.
-    const auto changes = tracker.stored.record ? trackerChanges(deleted) : QList<RecordChange>();
+    QList<RecordChange> changes;
+    if (tracker.stored.record) { // A tracker without a record disappears with its entries.
+        TRY_ASSIGN(changes, m_store.stateChanges(tracker, TrackerState::Deleted));
+    }
     return m_store.applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
         const bool isOwn = EntryFields::from(record.fields).trackerId == tracker.id;
         return isOwn ? std::nullopt : std::optional(record.fields);

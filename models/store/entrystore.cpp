@@ -117,7 +117,6 @@ Result<void> EntryStore::restoreRevision(const Record &current, const Revision &
 
 Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
 {
-    TRY_ASSIGN(const QDate day, today());
     TRY_ASSIGN(const auto stored, trackerRecords(*this));
     QList<Tracker> deleted = TrackerList(stored).all();
     deleted.removeIf([](const Tracker &tracker) { return tracker.state != TrackerState::Deleted; });
@@ -125,13 +124,15 @@ Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
         return undoDeletions(ids);
     const auto restoreTrackers = [&]() -> Result<void> {
         const QSet<RecordId> selected(ids.begin(), ids.end());
+        TRY_ASSIGN(const TrackerList withEntries, trackers());
         QList<RecordChange> changes;
-        for (Tracker &tracker : deleted) {
+        for (const Tracker &tracker : std::as_const(deleted)) {
             TRY_ASSIGN(const auto own, entryIds({.trackerId = tracker.id}));
             if (!selected.intersects({own.begin(), own.end()}))
                 continue;
-            tracker.setState(TrackerState::Active, day);
-            changes += trackerChanges(tracker);
+            TRY_ASSIGN(const auto restoring,
+                       stateChanges(withEntries.forId(tracker.id), TrackerState::Active));
+            changes += restoring;
         }
         return apply(MutationKind::Add, changes);
     };
@@ -236,20 +237,26 @@ Result<QList<RecordChange>> EntryStore::datedChanges(Tracker tracker, QDate targ
     return timedTrackerChanges(tracker, targetStart, handle().clock->now());
 }
 
-Result<void> EntryStore::archiveTracker(Tracker tracker)
+Result<QList<RecordChange>> EntryStore::stateChanges(Tracker tracker, TrackerState state) const
 {
     TRY_ASSIGN(const QDate day, today());
-    tracker.setState(TrackerState::Archived, day);
+    tracker.setState(state, day);
+    if (state == TrackerState::Deleted) // Its entries are deleted with it.
+        tracker.stored.latestEntryAt.reset();
     subjectOf(tracker).dateSettings(tracker, day);
-    return apply(MutationKind::Edit, trackerChanges(tracker));
+    return trackerChanges(tracker);
 }
 
-Result<void> EntryStore::restoreTracker(Tracker tracker)
+Result<void> EntryStore::archiveTracker(const Tracker &tracker)
 {
-    TRY_ASSIGN(const QDate day, today());
-    tracker.setState(TrackerState::Active, day);
-    subjectOf(tracker).dateSettings(tracker, day);
-    return apply(MutationKind::Edit, trackerChanges(tracker));
+    TRY_ASSIGN(const auto changes, stateChanges(tracker, TrackerState::Archived));
+    return apply(MutationKind::Edit, changes);
+}
+
+Result<void> EntryStore::restoreTracker(const Tracker &tracker)
+{
+    TRY_ASSIGN(const auto changes, stateChanges(tracker, TrackerState::Active));
+    return apply(MutationKind::Edit, changes);
 }
 
 Result<QMap<QString, qint64>> EntryStore::unitCounts(const RecordId &trackerId, const QString &fieldKey) const
@@ -296,7 +303,9 @@ Result<bool> EntryStore::storeImpliedSettings(const TrackerList &recent)
     const auto changesOf = [&](const TrackerList &list) -> Result<QList<RecordChange>> {
         QList<RecordChange> changes;
         for (const Tracker &before : list.listed()) {
-            if (!before.stored.record || !(traitsOf(before).hasPortions || traitsOf(before).hasCheckedDays))
+            // A deleted tracker is also listed while the deletions of its entries are still arriving.
+            if (!before.stored.record || before.isRemoved() ||
+                !(traitsOf(before).hasPortions || traitsOf(before).hasCheckedDays))
                 continue;
             Tracker tracker = before;
             TRY_ASSIGN(const QDate day, today());

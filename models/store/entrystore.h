@@ -70,8 +70,10 @@ public:
     Result<void> saveTracker(const Tracker &tracker, QDate targetStart = {});
     /// Archives \p tracker, or makes an archived, deleted or merged tracker active again; see
     /// Tracker::setState().
-    Result<void> archiveTracker(Tracker tracker);
-    Result<void> restoreTracker(Tracker tracker); ///< see archiveTracker()
+    Result<void> archiveTracker(const Tracker &tracker);
+    Result<void> restoreTracker(const Tracker &tracker); ///< see archiveTracker()
+    /// Returns the changes that give \p tracker the \p state from today, also in the settings of its subject.
+    Result<QList<RecordChange>> stateChanges(Tracker tracker, TrackerState state) const;
 
     /// Counts the entries of the tracker \p trackerId by the unit of their value for \p fieldKey. Reads all
     /// of them.

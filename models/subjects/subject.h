@@ -47,6 +47,8 @@ public:
     /// Gives a first day to each setting of a tracker that needs one and has none. The store calls this
     /// function before it saves the tracker, and after another device has changed it.
     virtual void dateSettings(Tracker &, QDate /*today*/) const {}
+    /// Moves those settings from the source of a merge to its target that need no choice of the user.
+    virtual void mergeSettings(Tracker & /*source*/, Tracker & /*target*/) const {}
     virtual SettingText settingText(const SubjectSetting &, const Tracker &, const QLocale &) const
     {
         return {};

@@ -125,6 +125,9 @@ struct Tracker
     bool isArchived() const { return state == TrackerState::Archived; }
     bool isMerged() const { return state == TrackerState::Merged; }
     bool isRemoved() const { return state == TrackerState::Deleted || isMerged(); }
+    /// Returns true if the tracker is archived, or deleted and without entries. Nothing is expected of it
+    /// then.
+    bool isSuspended() const { return isArchived() || (state == TrackerState::Deleted && !isInUse()); }
 
     QString title() const; ///< `name` with its StoredTracker::namesakeNumber
     /// Returns true if the tracker has entries, or a record and is not removed.

@@ -209,6 +209,12 @@ private Q_SLOTS:
             A: tracker unarchive Pill
             A: today => 1 item is due
             A: dose list Pill => DOSE 2026-02-02 08:00 Not recorded 2026-02-06 08:00 Not yet)x");
+        row("a deleted drug has no open doses", R"x(
+            A: dose schedule Pill --times 08:00
+            A: tracker delete Pill
+            today is 2026-02-06 09:00
+            A: tracker undelete Pill
+            A: dose list Pill => DOSE 2026-02-02 08:00 Not recorded 2026-02-06 08:00 Not yet)x");
         row("the stock warns a week ahead", R"x(
             A: dose schedule Pill --dose 50mg --times 08:00,20:00
             A: dose stock Pill 32 --tablet 25mg => Stock: 32 × 25 mg, 8 days left

@@ -209,6 +209,49 @@ private Q_SLOTS:
             sync
             B: sync
             AB: stats Home --json => "spending": 60,)x");
+        addRow("a weight that both devices import offline", R"x(
+            A: tracker add Weight --field Weight:kg
+            sync
+            A: import FOLDER/scale1.csv --tracker Weight --accept
+            B: import FOLDER/scale2.csv --tracker Weight --accept
+            sync
+            A: import FOLDER/scale1.csv --undo => Deleted 1 entry.* imported them too: 1 entry
+            sync
+            AB: stats Weight --json => "count": 2, "max": 72, "mean": 71.5, "min": 71)x");
+        addRow("a weight that the other device has skipped", R"x(
+            A: tracker add Weight --field Weight:kg
+            A: import FOLDER/scale1.csv --tracker Weight --accept
+            sync
+            B: import FOLDER/scale2.csv --tracker Weight --accept => duplicates: 1,
+            sync
+            A: import FOLDER/scale1.csv --undo => Deleted 1 entry
+            sync
+            AB: stats Weight --json => "count": 2, "max": 72, "mean": 71.5, "min": 71
+            B: import FOLDER/scale2.csv --undo => Deleted 1 entry
+            sync
+            A: import FOLDER/scale1.csv --undo => Deleted 1 entry
+            sync
+            AB: list --plain => ^$)x");
+        addRow("a weight that is imported during the undo", R"x(
+            A: tracker add Weight --field Weight:kg
+            A: import FOLDER/scale1.csv --tracker Weight --accept
+            sync
+            A: import FOLDER/scale1.csv --undo => Deleted 2 entries
+            B: import FOLDER/scale2.csv --tracker Weight --accept
+            sync
+            sync
+            AB: stats Weight --json => "count": 2, "max": 72, "mean": 71.5, "min": 71)x");
+        addRow("a weight that is imported offline, and syncs after the undo", R"x(
+            A: tracker add Weight --field Weight:kg
+            sync
+            A: import FOLDER/scale1.csv --tracker Weight --accept
+            A: sync
+            A: import FOLDER/scale1.csv --undo => Deleted 2 entries
+            A: sync
+            B: import FOLDER/scale2.csv --tracker Weight --accept
+            B exits 4: sync => conflicts: 1
+            sync
+            AB: stats Weight --json => "count": 2, "max": 72, "mean": 71.5, "min": 71)x");
         addRow("a row that a user deletes stays deleted", R"x(
             A: import FOLDER/1.csv --tracker Home --accept
             sync
@@ -338,7 +381,7 @@ private Q_SLOTS:
 
     void keepsLatestBudget() { runScript(); }
 
-    void namesWhatStaysUnchanged_data()
+    void namesUnchangedEntries_data()
     {
         QTest::addColumn<QString>("script");
         addRow("the entries of a deleted tracker that a device never had", R"x(
@@ -360,7 +403,7 @@ private Q_SLOTS:
             B: recurring edit Rent 990 => ^(?!.*keeps))x");
     }
 
-    void namesWhatStaysUnchanged() { runScript(); }
+    void namesUnchangedEntries() { runScript(); }
 
     void leavesOutPauseOfHabitToAvoid_data()
     {
@@ -379,6 +422,46 @@ private Q_SLOTS:
             today is 2026-04-14
             sync
             AB: today => Smoking 3 days)x");
+        addRow("deleted and restored", R"x(
+            A: tracker add Smoking --template avoid
+            today is 2026-04-03
+            A: tracker delete Smoking
+            sync
+            today is 2026-04-13
+            B: tracker undelete Smoking
+            today is 2026-04-14
+            sync
+            AB: today => Smoking 3 days)x");
+        addRow("restored with its entry", R"x(
+            A: tracker add Smoking --template avoid
+            A: add Smoking --at 2026-04-01
+            today is 2026-04-03
+            A: show NEWEST
+            A: tracker delete Smoking --yes
+            today is 2026-04-13
+            A: undelete SAME
+            today is 2026-04-14
+            sync
+            AB: today => Smoking 3 days)x");
+        addRow("archived, and merged into its successor", R"x(
+            A: tracker add Old --template avoid
+            today is 2026-04-03
+            A: tracker archive Old
+            today is 2026-04-13
+            A: tracker add Smoking --template avoid
+            today is 2026-04-20
+            A: tracker merge Old Smoking
+            sync
+            AB: today => Smoking 9 days)x");
+        addRow("archived, and merged into a habit that went on", R"x(
+            A: tracker add Old --template avoid
+            A: tracker add Smoking --template avoid
+            today is 2026-04-03
+            A: tracker archive Old
+            today is 2026-04-14
+            A: tracker merge Old Smoking
+            sync
+            AB: today => Smoking 12 days)x");
         addRow("paused", R"x(
             A: tracker add Smoking --template avoid
             A: tracker pause Smoking --from 2026-04-04 --to 2026-04-12
@@ -404,6 +487,8 @@ private:
             file rent.csv: Date,Payee,Amount|2026-04-01,Landlord,-900
             file 1.csv: Date,Payee,Amount|2026-03-10,Baker,-10|2026-03-20,Butcher,-20
             file 2.csv: Date,Payee,Amount|2026-03-20,Butcher,-20|2026-03-30,Grocer,-40
+            file scale1.csv: Date,Weight (kg)|2026-03-10,70|2026-03-20,71
+            file scale2.csv: Date,Weight (kg)|2026-03-20,71|2026-03-30,72
             A: tracker add Home --template money
             sync)x"_s + script);
         QVERIFY2(failure.isEmpty(), failure);

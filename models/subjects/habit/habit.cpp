@@ -76,10 +76,13 @@ public:
 
     void dateSettings(Tracker &tracker, QDate today) const override
     {
-        if (isHabitToAvoid(tracker) && tracker.startDay.isNull() && !tracker.stored.latestEntryAt)
+        if (isHabitToAvoid(tracker) && tracker.isActive() && tracker.startDay.isNull() &&
+            !tracker.stored.latestEntryAt)
             tracker.startDay = today;
         dateArchiving(tracker, today);
     }
+
+    void mergeSettings(Tracker &source, Tracker &target) const override { mergeArchiving(source, target); }
 
     SettingText settingText(const SubjectSetting &setting, const Tracker &, const QLocale &) const override
     {

@@ -27,6 +27,13 @@ QList<SubjectSetting> archivingHistory(const Tracker &habit)
     return history;
 }
 
+bool isIdleOn(const Tracker &habit, QDate day)
+{
+    const QList<SubjectSetting> history = archivingHistory(habit);
+    const SubjectSetting *setting = settingOn(history, day);
+    return setting ? isArchiving(*setting) : day < habit.startDay;
+}
+
 } // namespace
 
 Result<void> pauseHabit(Tracker &habit, const DateRange &days)
@@ -75,10 +82,34 @@ void dateArchiving(Tracker &habit, QDate today)
 {
     const QList<SubjectSetting> history = archivingHistory(habit);
     const SubjectSetting last = history.value(history.size() - 1);
-    if (isArchiving(last) != habit.isArchived())
+    if (isArchiving(last) != habit.isSuspended())
         habit.setSubjectSetting({.kind = archivingKind,
                                  .from = std::max(today, last.from),
-                                 .value = {{u"archived"_s, habit.isArchived()}}});
+                                 .value = {{u"archived"_s, habit.isSuspended()}}});
+}
+
+void mergeArchiving(Tracker &source, Tracker &target)
+{
+    QMap<QDate, bool> isIdleFrom;
+    for (const Tracker *habit : {&source, &target}) {
+        for (const QList<SubjectSetting> history = archivingHistory(*habit);
+             const SubjectSetting &setting : history)
+            isIdleFrom.insert(setting.from, {});
+        if (habit->startDay.isValid())
+            isIdleFrom.insert(habit->startDay, {});
+    }
+    for (auto &&[day, isIdle] : isIdleFrom.asKeyValueRange())
+        isIdle = isIdleOn(source, day) && isIdleOn(target, day);
+
+    for (Tracker *habit : {&source, &target})
+        habit->subjectSettings.removeIf(
+            [](const SubjectSetting &setting) { return setting.kind == archivingKind; });
+    bool wasIdle = false;
+    for (const auto &[day, isIdle] : isIdleFrom.asKeyValueRange()) {
+        if (std::exchange(wasIdle, isIdle) != isIdle)
+            target.setSubjectSetting(
+                {.kind = archivingKind, .from = day, .value = {{u"archived"_s, isIdle}}});
+    }
 }
 
 QSet<QDate> archivedDays(const Tracker &habit, QDate today)

@@ -17,10 +17,12 @@ Result<void> resumeHabit(Tracker &habit, const DateRange &days);
 /// Returns the first consecutive skipped days of \p habit from \p day on, if there are any.
 std::optional<DateRange> nextPause(const Tracker &habit, QDate day);
 
-/// Records in the settings of \p habit that it is archived from \p today, or no longer is.
+/// Records in the settings of \p habit that it is archived or deleted from \p today, or no longer is.
 void dateArchiving(Tracker &habit, QDate today);
 bool isArchiving(const SubjectSetting &setting); ///< true if \p setting starts a time in the archive
-/// Returns the whole days before \p today on which \p habit was archived. They count like a pause.
+/// Gives \p target the times in which neither habit was in use, and removes those of \p source.
+void mergeArchiving(Tracker &source, Tracker &target);
+/// Returns the whole days before \p today on which \p habit was archived or deleted. They count like a pause.
 QSet<QDate> archivedDays(const Tracker &habit, QDate today);
 
 } // namespace daybook

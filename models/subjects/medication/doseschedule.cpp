@@ -182,18 +182,18 @@ QList<DoseSchedule> doseSchedulesOf(const Tracker &drug, QDate today)
             addDoseSchedule(schedules, current, edited);
     }
 
-    const QDate day = drug.isArchived() ? today.addDays(1) : today;
+    const bool isSuspended = drug.isSuspended();
+    const QDate day = isSuspended ? today.addDays(1) : today;
     for (DoseSchedule &schedule : schedules) { // The drug was restored on the day on which it was archived.
-        if (schedule.from > day && schedule.pause == DoseSchedule::Pause::Archived && drug.isActive())
+        if (schedule.from > day && schedule.pause == DoseSchedule::Pause::Archived && !isSuspended)
             schedule.pause = DoseSchedule::Pause::None;
     }
     const DoseSchedule current = doseScheduleOn(schedules, day);
-    if (drug.isArchived() ? current.hasTimes()
-                          : current.pause == DoseSchedule::Pause::Archived && drug.isActive()) {
+    if (isSuspended ? current.hasTimes() : current.pause == DoseSchedule::Pause::Archived) {
         DoseSchedule next = current;
         next.from = std::max(current.from, day);
         next.changedAt = {};
-        next.pause = drug.isArchived() ? DoseSchedule::Pause::Archived : DoseSchedule::Pause::None;
+        next.pause = isSuspended ? DoseSchedule::Pause::Archived : DoseSchedule::Pause::None;
         addDoseSchedule(schedules, current, next);
     }
     return withoutRepetitions(schedules);

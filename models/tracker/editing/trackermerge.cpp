@@ -222,8 +222,9 @@ void SettingMerger::mergeField(const TrackerField &from)
 
 void SettingMerger::mergeSubjectSettings()
 {
-    const Tracker &source = m_mapping.source;
+    Tracker source = m_mapping.source;
     Tracker &target = m_result.target;
+    subjectOf(source).mergeSettings(source, target);
     const auto textOf = [&](const SubjectSetting &setting) {
         return subjectOf(source).settingText(setting, source, m_locale);
     };
