@@ -838,13 +838,18 @@ Result<Record> RecordStore::record(const RecordId &id) const
 
 Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const
 {
-    TRY_ASSIGN(const QSet<RecordId> usedIds, d->context->records.usedIds(ids));
-    QList<IdState> states(ids.size(), IdState::Unused);
-    for (qsizetype i = 0; i < ids.size(); ++i) {
-        if (!usedIds.contains(ids[i]))
-            continue;
-        TRY_ASSIGN(const auto stored, d->context->records.find(ids[i]));
-        states[i] = stateOfUsedId(stored);
+    constexpr qsizetype pageSize = 500; // Limits the number of records in memory.
+    QList<IdState> states;
+    for (qsizetype start = 0; start < ids.size(); start += pageSize) {
+        const QList<RecordId> page = ids.mid(start, pageSize);
+        TRY_ASSIGN(const QSet<RecordId> usedIds, d->context->records.usedIds(page));
+        TRY_ASSIGN(const auto records, d->context->records.findAll(usedIds.values()));
+        for (const RecordId &id : page) {
+            if (const auto stored = records.constFind(id); stored != records.cend())
+                states += stateOfUsedId(*stored);
+            else
+                states += usedIds.contains(id) ? IdState::Deleted : IdState::Unused;
+        }
     }
     return states;
 }
