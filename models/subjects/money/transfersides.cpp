@@ -112,7 +112,9 @@ bool canBeTransferSide(const Entry &entry)
 
 SidePairs matchTransferSides(const QList<TransferSide> &sides, DateRange days)
 {
-    return matchSides(sides, std::bind_back(canBeOneTransfer, days));
+    return matchSides(sides, [days](const TransferSide &sent, const TransferSide &received) {
+        return canBeOneTransfer(sent, received, days);
+    });
 }
 
 SidePairs matchStoredSides(const QList<TransferSide> &sides)
