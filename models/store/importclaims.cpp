@@ -199,7 +199,7 @@ Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader)
     return QSet<RecordId>(rowsByEntry.cbegin(), rowsByEntry.cend());
 }
 
-Query withoutClaims(Query query)
+Query withoutClaims(const Query &query)
 {
     return query.where(u"signature"_s, Query::NotEqual, QString(entriesSignature))
         .where(u"signature"_s, Query::NotEqual, QString(pairsSignature));

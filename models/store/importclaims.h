@@ -55,6 +55,6 @@ Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader,
 Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader);
 
 /// Returns \p query for profileCollection() without the records of claims.
-Query withoutClaims(Query query);
+Query withoutClaims(const Query &query);
 
 } // namespace daybook
