@@ -13,7 +13,9 @@ namespace {
 
 // A claim consists of records of profileCollection(), which only an import reads. All versions ignore a
 // record whose `profile` is no JSON.
-constexpr QLatin1StringView entriesSignature("claim");
+constexpr QLatin1StringView entriesSignature("claim"); ///< refers to lists of entries
+/// A list never changes, so that claims can share it. Otherwise a growing file would sync all its ids again.
+constexpr QLatin1StringView listSignature("claim-list");
 constexpr QLatin1StringView pairsSignature("claim-pairs");
 /// A withdrawn record is kept, because RecordStore::isCreatedHere() would not outlast a deletion and a redo.
 constexpr QLatin1StringView withdrawnIds("-");
@@ -37,6 +39,18 @@ QList<RecordId> unpackIds(const Record &claim)
     for (qsizetype start = 0; start + uuidSize <= bytes.size(); start += uuidSize)
         ids += RecordId(QUuid::fromRfc4122(QByteArrayView(bytes).sliced(start, uuidSize)));
     return ids;
+}
+
+/// Returns the records that store \p ids for the entries of \p tracker.
+QList<Fields> recordsOf(QLatin1StringView signature, const QString &tracker, const QList<RecordId> &ids)
+{
+    QList<Fields> records;
+    for (qsizetype start = 0; start < ids.size(); start += maxIdsPerRecord) {
+        records += Fields{{u"signature"_s, QString(signature)},
+                          {u"trackers"_s, tracker},
+                          {u"profile"_s, packIds(ids.mid(start, maxIdsPerRecord))}};
+    }
+    return records;
 }
 
 Fields withdrawn(Fields claim) { return claim.set(u"profile"_s, QString(withdrawnIds)); }
@@ -70,14 +84,34 @@ Result<QList<Record>> readClaims(const RecordStore &store, const Query &query, C
     return claims;
 }
 
+struct ClaimedList
+{
+    QList<RecordId> entries;
+    QSet<QString> fileKeys;
+};
+
+Result<QList<ClaimedList>> readLists(const RecordReader &reader, const QList<Record> &claims)
+{
+    QHash<RecordId, QSet<QString>> filesByList;
+    for (const Record &claim : claims) {
+        for (const QList<RecordId> listIds = unpackIds(claim); const RecordId &id : listIds)
+            filesByList[id] += claim.fields.get<QString>(u"variant"_s);
+    }
+    TRY_ASSIGN(const auto records, reader.recordsById(profileCollection().name, filesByList.keys()));
+    QList<ClaimedList> lists;
+    for (const Record &list : records)
+        lists.append({unpackIds(list), filesByList.value(list.id)});
+    return lists;
+}
+
 } // namespace
 
 void ImportClaim::add(const RecordId &id, const Fields &entry)
 {
-    Lists &lists = m_listsByTracker[entry.get<QString>(u"tracker"_s)];
-    lists.entries += id;
+    Contents &contents = m_contentsByTracker[entry.get<QString>(u"tracker"_s)];
+    contents.entries += id;
     if (entry.contains(u"importedRow"_s))
-        lists.pairs << id << EntryFields::from(entry).importedRow;
+        contents.pairs << id << EntryFields::from(entry).importedRow;
 }
 
 void ImportClaim::addWritten(const QList<RecordChange> &changes)
@@ -88,24 +122,33 @@ void ImportClaim::addWritten(const QList<RecordChange> &changes)
     }
 }
 
-Result<void> ImportClaim::addStored(const RecordStore &store, QSet<RecordId> ids)
+Result<void> ImportClaim::addStored(const RecordReader &reader, QSet<RecordId> ids)
 {
     if (ids.isEmpty())
         return {};
-    for (const Lists &written : std::as_const(m_listsByTracker)) {
-        for (const RecordId &id : written.entries)
+    QSet<RecordId> contained = ids;
+    for (const Contents &written : std::as_const(m_contentsByTracker)) {
+        for (const RecordId &id : written.entries) {
+            contained += id;
             ids.remove(id);
+        }
     }
-    TRY_ASSIGN(const auto claims, readClaims(store, claimsWith(entriesSignature), Claimant::ThisDevice));
-    for (const Record &claim : claims) {
-        for (const QList<RecordId> claimed = unpackIds(claim); const RecordId &id : claimed)
+    TRY_ASSIGN(const QList<Record> lists, reader.records(claimsWith(listSignature)));
+    for (const Record &list : lists) {
+        const QList<RecordId> listed = unpackIds(list);
+        if (!std::ranges::all_of(listed, [&contained](const RecordId &id) { return contained.contains(id); }))
+            continue;
+        const qsizetype missingCount = ids.size();
+        for (const RecordId &id : listed)
             ids.remove(id);
+        if (ids.size() < missingCount)
+            m_contentsByTracker[list.fields.get<QString>(u"trackers"_s)].lists += list.id;
     }
-    QList<RecordId> unclaimed = ids.values();
-    std::sort(unclaimed.begin(), unclaimed.end()); // Adjacent ids share database pages.
-    for (qsizetype start = 0; start < unclaimed.size(); start += maxIdsPerRecord) {
+    QList<RecordId> unlisted = ids.values();
+    std::sort(unlisted.begin(), unlisted.end()); // Adjacent ids share database pages.
+    for (qsizetype start = 0; start < unlisted.size(); start += maxIdsPerRecord) {
         TRY_ASSIGN(const auto records,
-                   store.recordsById(entryCollection().name, unclaimed.mid(start, maxIdsPerRecord)));
+                   reader.recordsById(entryCollection().name, unlisted.mid(start, maxIdsPerRecord)));
         for (const Record &record : records)
             add(record.id, record.fields);
     }
@@ -115,19 +158,21 @@ Result<void> ImportClaim::addStored(const RecordStore &store, QSet<RecordId> ids
 Result<QList<RecordChange>> ImportClaim::save(RecordStore &store) const
 {
     const QString &collection = profileCollection().name;
-    QList<RecordChange> changes;
-    for (const auto &[tracker, lists] : m_listsByTracker.asKeyValueRange()) {
-        for (const auto &[signature, ids] :
-             {std::pair(pairsSignature, lists.pairs), std::pair(entriesSignature, lists.entries)}) {
-            for (qsizetype start = 0; start < ids.size(); start += maxIdsPerRecord) {
-                const Fields claim{{u"signature"_s, QString(signature)},
-                                   {u"variant"_s, fileKeyOf(m_fingerprint)},
-                                   {u"trackers"_s, tracker},
-                                   {u"profile"_s, packIds(ids.mid(start, maxIdsPerRecord))}};
-                TRY_ASSIGN(const RecordId id, store.create(collection, claim));
-                changes.append({id, withdrawn(claim), claim, collection});
-            }
+    QList<Fields> claims;
+    for (const auto &[tracker, contents] : m_contentsByTracker.asKeyValueRange()) {
+        QList<RecordId> listIds = contents.lists;
+        for (const QList<Fields> lists = recordsOf(listSignature, tracker, contents.entries);
+             const Fields &list : lists) {
+            TRY_ASSIGN(listIds.emplaceBack(), store.create(collection, list));
         }
+        claims += recordsOf(pairsSignature, tracker, contents.pairs);
+        claims += recordsOf(entriesSignature, tracker, listIds);
+    }
+    QList<RecordChange> changes;
+    for (Fields &claim : claims) {
+        claim.set(u"variant"_s, fileKeyOf(m_fingerprint));
+        TRY_ASSIGN(const RecordId id, store.create(collection, claim));
+        changes.append({id, withdrawn(claim), claim, collection});
     }
     return changes;
 }
@@ -163,20 +208,22 @@ Result<void> withdrawClaim(RecordStore &store, const QByteArray &fingerprint,
 Result<QList<RecordId>> entriesClaimedElsewhere(const RecordStore &store)
 {
     TRY_ASSIGN(const auto claims, readClaims(store, claimsWith(entriesSignature), Claimant::OtherDevice));
+    TRY_ASSIGN(const auto lists, readLists(store, claims));
     QList<RecordId> ids;
-    for (const Record &claim : claims)
-        ids += unpackIds(claim);
+    for (const ClaimedList &list : lists)
+        ids += list.entries;
     return ids;
 }
 
 Result<QHash<RecordId, QSet<QString>>> claimingFiles(const RecordReader &reader, const QSet<RecordId> &ids)
 {
     TRY_ASSIGN(const QList<Record> claims, reader.records(claimsWith(entriesSignature)));
+    TRY_ASSIGN(const auto lists, readLists(reader, claims));
     QHash<RecordId, QSet<QString>> files;
-    for (const Record &claim : claims) {
-        for (const QList<RecordId> claimed = unpackIds(claim); const RecordId &id : claimed) {
+    for (const ClaimedList &list : lists) {
+        for (const RecordId &id : list.entries) {
             if (ids.contains(id))
-                files[id] += claim.fields.get<QString>(u"variant"_s);
+                files[id] += list.fileKeys;
         }
     }
     return files;
@@ -202,6 +249,7 @@ Result<QSet<RecordId>> rowsOfDeletedPairs(const RecordReader &reader)
 Query withoutClaims(const Query &query)
 {
     return query.where(u"signature"_s, Query::NotEqual, QString(entriesSignature))
+        .where(u"signature"_s, Query::NotEqual, QString(listSignature))
         .where(u"signature"_s, Query::NotEqual, QString(pairsSignature));
 }
 

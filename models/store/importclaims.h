@@ -22,22 +22,23 @@ public:
 
     /// Adds the entries that the import has added or updated in \p changes.
     void addWritten(const QList<RecordChange> &changes);
-    /// Adds the stored entries \p ids, unless this device has claimed them for another file.
-    Result<void> addStored(const RecordStore &store, QSet<RecordId> ids);
+    /// Adds the stored entries \p ids. Call it after addWritten().
+    Result<void> addStored(const RecordReader &reader, QSet<RecordId> ids);
     /// Stores the claim. Undoing the returned changes withdraws it.
     Result<QList<RecordChange>> save(RecordStore &store) const;
 
 private:
-    struct Lists
+    struct Contents
     {
-        QList<RecordId> entries;
-        QList<RecordId> pairs; ///< each paired entry, followed by its row
+        QList<RecordId> lists;   ///< stored lists, all of whose entries the file contains
+        QList<RecordId> entries; ///< those that need a new list
+        QList<RecordId> pairs;   ///< each paired entry, followed by its row
     };
 
     void add(const RecordId &id, const Fields &entry);
 
     QByteArray m_fingerprint;
-    QMap<QString, Lists> m_listsByTracker;
+    QMap<QString, Contents> m_contentsByTracker;
 };
 
 /// Returns true if this device has a claim for the file with \p fingerprint.

@@ -191,6 +191,40 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --undo => Deleted 1 entry
             sync
             AB: list --plain => ^$)x");
+        addRow("a row of two files, the first of which is undone", R"x(
+            file 3.csv: Date,Payee,Amount|2026-03-20,Butcher,-20|2026-03-28,Cinema,-7
+            A: import FOLDER/1.csv --tracker Home --accept
+            sync
+            B: import FOLDER/2.csv --tracker Home --accept => duplicates: 1,
+            B: import FOLDER/3.csv --tracker Home --accept => duplicates: 1,
+            B: import FOLDER/2.csv --undo => Deleted 1 entry
+            sync
+            A: import FOLDER/1.csv --undo => Deleted 1 entry.* imported them too: 1 entry
+            sync
+            AB: stats Home --json => "spending": 27,
+            B: import FOLDER/3.csv --undo => Deleted 1 entry
+            sync
+            A: import FOLDER/1.csv --undo => Deleted 1 entry
+            sync
+            AB: list --plain => ^$)x");
+        addRow("a growing file, whose earlier versions are undone", R"x(
+            file v1.csv: Date,Payee,Amount|2026-03-01,Baker,-1|2026-03-09,Grocer,-2
+            file v2.csv: Date,Payee,Amount|2026-03-01,Baker,-1|2026-03-09,Grocer,-2|2026-03-17,Cinema,-4
+            file v3.csv: Date,Payee,Amount|2026-03-01,Baker,-1|2026-03-09,Grocer,-2|2026-03-17,Cinema,-4|2026-03-25,Bus,-8
+            A: import FOLDER/v1.csv --tracker Home --accept
+            A: import FOLDER/v2.csv --tracker Home --accept
+            sync
+            B: import FOLDER/v3.csv --tracker Home --accept => added: 1,
+            sync
+            A: import FOLDER/v2.csv --undo => Deleted 0 entries
+            A: import FOLDER/v1.csv --undo => Deleted 0 entries
+            sync
+            AB: stats Home --json => "spending": 15,
+            B: import FOLDER/v3.csv --undo => Deleted 1 entry
+            sync
+            A: import FOLDER/v1.csv --undo => Deleted 2 entries
+            sync
+            AB: stats Home --json => "spending": 4,)x");
         addRow("a repeated import and an undone one keep nothing", R"x(
             A: import FOLDER/1.csv --tracker Home --accept
             sync
