@@ -6,12 +6,15 @@
 #include "tests/support/testtrackers.h"
 #include "tests/support/timezone.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/editor/datetimeedit.h"
+#include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/entries/daygriddialog.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/roweditor.h"
 #include "ui/entries/syncbadgeproxymodel.h"
+#include "ui/recurring/dueitemdialog.h"
 #include "ui/recurring/recurrenceeditdialog.h"
 #include "ui/today/trackercard.h"
 
@@ -61,6 +64,42 @@ private Q_SLOTS:
         QCOMPARE(visibleText(form, "quickEntryValueDescription"), hintFor(u"8:00"_s));
         childNamed<QPushButton>(form, "quickEntrySaveButton")->click();
         QCOMPARE(saved, (QList{9, 7, 8}));
+    }
+
+    void editDialogShowsWhatItSaves()
+    {
+        const Entry night{.id = idOf("night"), .fields = entryOf(m_sleep, m_longNight, {"3600"})};
+        EntryEditDialog dialog(night, listOf({m_sleep}), nullptr, m_clock);
+        QList<int> saved;
+        connect(&dialog, &EntryEditDialog::saveRequested, this,
+                [&](const CheckedEntry &entry) { saved += hoursOf(entry.fields()); });
+        dialog.setValueText(m_sleep.fields.first().key, m_night);
+        QCOMPARE(visibleText(dialog, "editorValueDescription"), hintFor(u"9:00"_s));
+        dialog.save();
+
+        dialog.findChild<TimestampEdit *>()->setRecordedAt(QDate(2026, 3, 29));
+        QCOMPARE(visibleText(dialog, "editorValueDescription"), hintFor(u"7:00"_s));
+        dialog.save();
+        QCOMPARE(saved, (QList{9, 7}));
+    }
+
+    void dueItemShowsWhatItAdds()
+    {
+        DueItemDialog dialog({entryOf(m_sleep, m_longNight, {"3600"})}, listOf({m_sleep}), m_longNight,
+                             nullptr);
+        QList<int> added;
+        connect(&dialog, &DueItemDialog::addRequested, this,
+                [&](const CheckedEntry &entry) { added += hoursOf(entry.fields()); });
+        auto *value = childNamed<QLineEdit>(dialog, "dueValue");
+        value->clear();
+        QTest::keyClicks(value, m_night);
+        QCOMPARE(visibleText(dialog, "dueValueDescription"), hintFor(u"9:00"_s));
+        childNamed<QPushButton>(dialog, "acceptButton")->click();
+
+        childNamed<DateTimeEdit>(dialog, "dueDateEdit")->setDate(QDate(2026, 3, 29));
+        QCOMPARE(visibleText(dialog, "dueValueDescription"), hintFor(u"7:00"_s));
+        childNamed<QPushButton>(dialog, "acceptButton")->click();
+        QCOMPARE(added, (QList{9, 7}));
     }
 
     void cardShowsElapsedTime()
