@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_sleep.id = idOf("Sleep");
     }
 
-    void formShowsWhatItSaves()
+    void formShowsAndSavesElapsedTime()
     {
         EntryForm form(m_clock);
         form.setTrackers(listOf({m_sleep}));
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QCOMPARE(saved, (QList{9, 7, 8}));
     }
 
-    void editDialogShowsWhatItSaves()
+    void editDialogShowsAndSavesElapsedTime()
     {
         const Entry night{.id = idOf("night"), .fields = entryOf(m_sleep, m_longNight, {"3600"})};
         EntryEditDialog dialog(night, listOf({m_sleep}), nullptr, m_clock);
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QCOMPARE(saved, (QList{9, 7}));
     }
 
-    void dueItemShowsWhatItAdds()
+    void dueItemShowsAndAddsElapsedTime()
     {
         DueItemDialog dialog({entryOf(m_sleep, m_longNight, {"3600"})}, listOf({m_sleep}), m_longNight,
                              nullptr);
