@@ -113,7 +113,7 @@ if(DAYBOOK_SERVER_ONLY)
 endif()
 
 # File formats and import profiles. Does not access the database.
-daybook_isolate_windows_sources(import/parsers/codepage.cpp)
+daybook_isolate_windows_sources(import/read/codepage.cpp)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 add_library(daybook_formats STATIC
@@ -122,41 +122,48 @@ add_library(daybook_formats STATIC
   export/formats/exportformatter.cpp export/formats/exportformatter.h
   export/formats/paymentcolumns.cpp export/formats/paymentcolumns.h
   export/formats/spreadsheetformatter.cpp export/formats/spreadsheetformatter.h
-  import/parsers/codepage.cpp import/parsers/codepage.h
-  import/parsers/csvreader.cpp import/parsers/csvreader.h
+  import/apply/importprofile.cpp import/apply/importprofile.h
+  import/apply/profilereader.cpp import/apply/profilereader.h
+  import/apply/rowparser.cpp import/apply/rowparser.h
+  import/apply/runningbalance.cpp import/apply/runningbalance.h
+  import/apply/timereader.cpp import/apply/timereader.h
+  import/identity/baseprofile.cpp import/identity/baseprofile.h
+  import/identity/columnsummary.cpp import/identity/columnsummary.h
+  import/identity/roledetector.cpp import/identity/roledetector.h
+  import/identity/rowidentity.cpp import/identity/rowidentity.h
+  import/identity/version1ids.cpp import/identity/version1ids.h
   import/parsers/datetimeparser.cpp import/parsers/datetimeparser.h
-  import/parsers/jsonarraysplitter.cpp import/parsers/jsonarraysplitter.h
   import/parsers/numberparser.cpp import/parsers/numberparser.h
-  import/parsers/table.cpp import/parsers/table.h
-  import/parsers/textencoding.cpp import/parsers/textencoding.h
   import/parsers/unitspelling.cpp import/parsers/unitspelling.h
   import/parsers/vocabulary.cpp import/parsers/vocabulary.h
-  import/planning/columnsummary.cpp import/planning/columnsummary.h
-  import/planning/destinationplanner.cpp import/planning/destinationplanner.h
-  import/planning/fieldmapper.cpp import/planning/fieldmapper.h
-  import/planning/fieldunits.cpp import/planning/fieldunits.h
-  import/planning/importcontext.h
-  import/planning/importplan.cpp import/planning/importplan.h
-  import/planning/namecolumn.cpp import/planning/namecolumn.h
-  import/planning/notation.cpp import/planning/notation.h
-  import/planning/profilebinding.cpp import/planning/profilebinding.h
-  import/planning/profileeditor.cpp import/planning/profileeditor.h
-  import/planning/profilesuggester.cpp import/planning/profilesuggester.h
-  import/planning/roledetector.cpp import/planning/roledetector.h
-  import/planning/tablemapper.cpp import/planning/tablemapper.h
-  import/profile/importprofile.cpp import/profile/importprofile.h
-  import/profile/profilereader.cpp import/profile/profilereader.h
-  import/profile/rowparser.cpp import/profile/rowparser.h
-  import/profile/runningbalance.cpp import/profile/runningbalance.h
-  import/profile/timereader.cpp import/profile/timereader.h
-  import/readers/healthreader.cpp import/readers/healthreader.h
-  import/readers/importsource.cpp import/readers/importsource.h
-  import/readers/jsonreader.cpp import/readers/jsonreader.h
-  import/readers/statementreader.cpp import/readers/statementreader.h
-  import/readers/tablefinder.cpp import/readers/tablefinder.h
-  import/readers/workbookreader.cpp import/readers/workbookreader.h
-  import/readers/xmlreader.cpp import/readers/xmlreader.h
-  import/readers/ziparchive.cpp import/readers/ziparchive.h
+  import/read/codepage.cpp import/read/codepage.h
+  import/read/csvreader.cpp import/read/csvreader.h
+  import/read/healthreader.cpp import/read/healthreader.h
+  import/read/importlimits.cpp import/read/importlimits.h
+  import/read/importsource.cpp import/read/importsource.h
+  import/read/jsonarraysplitter.cpp import/read/jsonarraysplitter.h
+  import/read/jsonreader.cpp import/read/jsonreader.h
+  import/read/readeredition.h
+  import/read/statementreader.cpp import/read/statementreader.h
+  import/read/table.cpp import/read/table.h
+  import/read/tablefinder.cpp import/read/tablefinder.h
+  import/read/textencoding.cpp import/read/textencoding.h
+  import/read/workbookreader.cpp import/read/workbookreader.h
+  import/read/xmlreader.cpp import/read/xmlreader.h
+  import/read/ziparchive.cpp import/read/ziparchive.h
+  import/suggest/columnreview.cpp import/suggest/columnreview.h
+  import/suggest/destinationplanner.cpp import/suggest/destinationplanner.h
+  import/suggest/fieldkinds.cpp import/suggest/fieldkinds.h
+  import/suggest/fieldmapper.cpp import/suggest/fieldmapper.h
+  import/suggest/fieldunits.cpp import/suggest/fieldunits.h
+  import/suggest/importcontext.h
+  import/suggest/importplan.cpp import/suggest/importplan.h
+  import/suggest/namecolumn.cpp import/suggest/namecolumn.h
+  import/suggest/notation.cpp import/suggest/notation.h
+  import/suggest/profilebinding.cpp import/suggest/profilebinding.h
+  import/suggest/profileeditor.cpp import/suggest/profileeditor.h
+  import/suggest/subjectrules.cpp import/suggest/subjectrules.h
+  import/suggest/tablemapper.cpp import/suggest/tablemapper.h
   import/types/importedentry.h
   import/types/importoptions.cpp import/types/importoptions.h
   import/types/importtypes.cpp import/types/importtypes.h)
@@ -164,7 +171,7 @@ target_link_libraries(daybook_formats PUBLIC daybook_tracker PRIVATE daybook_pro
 
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
-  import/importwriter.cpp import/importwriter.h
+  import/write/importwriter.cpp import/write/importwriter.h
   recurring/dueitems.cpp recurring/dueitems.h
   recurring/editing/recurrenceeditor.cpp recurring/editing/recurrenceeditor.h
   store/bulkeditor.cpp store/bulkeditor.h
@@ -184,15 +191,15 @@ target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PR
 file(GLOB subject_store_sources CONFIGURE_DEPENDS subjects/*/*/*.cpp subjects/*/*/*.h)
 add_library(daybook_importexport STATIC ${subject_store_sources}
   export/exporter.cpp export/exporter.h
-  import/csvexportparser.cpp import/csvexportparser.h
-  import/exportreader.cpp import/exportreader.h
+  import/exports/csvexportparser.cpp import/exports/csvexportparser.h
+  import/exports/exportreader.cpp import/exports/exportreader.h
+  import/exports/version2export.cpp import/exports/version2export.h
   import/importer.cpp import/importer.h
-  import/importhistory.cpp import/importhistory.h
-  import/profilestore.cpp import/profilestore.h
-  import/rowidentity.cpp import/rowidentity.h
-  import/rowmatcher.cpp import/rowmatcher.h
-  import/version1ids.cpp import/version1ids.h
-  import/version2export.cpp import/version2export.h)
+  import/match/contentcomparison.cpp import/match/contentcomparison.h
+  import/match/rowids.cpp import/match/rowids.h
+  import/match/rowmatcher.cpp import/match/rowmatcher.h
+  import/write/importhistory.cpp import/write/importhistory.h
+  import/write/profilestore.cpp import/write/profilestore.h)
 find_package(Threads REQUIRED)
 target_link_libraries(daybook_importexport PUBLIC daybook_entrystore daybook_formats PRIVATE daybook_conversion daybook_protocol Threads::Threads)
 file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)

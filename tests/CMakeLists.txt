@@ -29,7 +29,7 @@ daybook_test_group(protocol FOLDERS sync/internal/protocol LINK daybook_entry da
 daybook_test_group(store
   FOLDERS sync/storage models/recurring models/subjects models/store models/import
   EXCLUDE parsers/
-  LINK daybook_importexport daybook_items daybook_protocol rapidcheck
+  LINK daybook_importexport daybook_importsettings daybook_items daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/calendar models/items LINK daybook_items LABELS asan)

@@ -1,3 +1,7 @@
+# The tests of the import use these settings too.
+add_library(daybook_importsettings STATIC importsettings.cpp importsettings.h)
+target_link_libraries(daybook_importsettings PUBLIC daybook_formats)
+
 add_library(daybook-cli_objects OBJECT
   ../platform/compacthelpformatter.h
   ../platform/manualpage.h
@@ -52,7 +56,7 @@ qt_add_lrelease(daybook-cli_objects TS_FILES ${PROJECT_SOURCE_DIR}/resources/tra
 set_source_files_properties(${plurals} PROPERTIES QT_RESOURCE_ALIAS translations/daybook_en.qm)
 qt_add_resources(daybook-cli_objects commandline PREFIX /daybook FILES completion.bash completion.zsh ${plurals})
 
-target_link_libraries(daybook-cli_objects PUBLIC daybook_profile PRIVATE CLI11::CLI11)
+target_link_libraries(daybook-cli_objects PUBLIC daybook_profile daybook_importsettings PRIVATE CLI11::CLI11)
 daybook_use_pch(core daybook-cli_objects)
 
 add_executable(daybook-cli)

@@ -1,5 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
+#include "app/cli/importsettings.h"
 #include "app/cli/sharedoptions.h"
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
@@ -10,6 +11,8 @@
 #include <QRegularExpression>
 
 #include <cstdio>
+
+#include "models/import/read/importlimits.h"
 
 namespace daybook {
 
@@ -45,20 +48,22 @@ constexpr std::array<const char *, 3> settingOptions[] = {
     {"row", "ROW=ACTION", "transfer, payment, skip or keep; see --dry-run"},
     {"label", "ROW=TEXT", "Label a row and the others of its payee"}};
 
-/// Returns the option and its value for the arguments of ImportOptions::set().
-std::pair<QString, QString> optionFor(const QString &name, const QString &value)
+/// Returns the option and its value for \p setting.
+std::pair<QString, QString> optionFor(const ImportSetting &setting)
 {
+    const QString &name = setting.name;
+    const QString &value = setting.value;
     const auto isNamed = [&name](const auto &option) { return name == QLatin1StringView(option[0]); };
     if (name == u"tracker" || std::ranges::any_of(settingOptions, isNamed))
         return {u"--"_s + name, value};
     return {u"--set"_s, name + u'=' + value};
 }
 
-/// Returns the option for the setting \p name as it is typed in a shell.
-QString typedOption(const QString &name, const QString &setting)
+/// Returns the option for \p setting as it is typed in a shell.
+QString typedOption(const ImportSetting &setting)
 {
     static const QRegularExpression plain(uR"(\A\w[\w=.,:/+-]*\z)"_s);
-    auto [option, value] = optionFor(name, setting);
+    auto [option, value] = optionFor(setting);
     const QChar joint = value.startsWith(u'-') ? u'=' : u' ';
     if (!value.contains(plain))
         value = u'\'' + value.replace(u'\'', "'\\''"_L1) + u'\'';
@@ -71,7 +76,7 @@ Result<void> applySetting(ImportRequest &request, const QString &text)
     const QString name = text.section(u'=', 0, 0);
     const QString value = text.section(u'=', 1);
     if (name != u"again")
-        return request.options.set(name, value);
+        return applyImportSetting(request.options, {name, value});
     if (value != u"deleted" && value != u"all")
         return expectedError(u"again=deleted or again=all"_s, text);
     request.restoresDeleted = true;
@@ -318,8 +323,9 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     QString columnText;
     const QJsonArray columns = describeColumns(report, columnText);
     QStringList format;
-    for (const auto &[name, value] : report.format.toOptions())
-        format += typedOption(name, value);
+    for (const QList<ImportSetting> settings = settingsFor({.format = report.format});
+         const ImportSetting &setting : settings)
+        format += typedOption(setting);
     const QString options = format.join(u' ');
     if (!request.writeEntries || isSuggestion) {
         text += columnText;
@@ -353,17 +359,21 @@ Error askQuestion(Console &console, const ImportReport &report)
     QJsonArray answers;
     QStringList options;
     for (const ImportAnswer &answer : question.answers) {
-        const auto [option, value] = optionFor(answer.option, answer.value);
+        const ImportSetting setting = settingsFor(answer.change).constFirst();
+        const auto [option, value] = optionFor(setting);
         answers += QJsonObject{{u"text"_s, answer.text}, {u"option"_s, option}, {u"value"_s, value}};
-        options += u"%1 (%2)"_s.arg(typedOption(answer.option, answer.value), answer.text);
+        options += u"%1 (%2)"_s.arg(typedOption(setting), answer.text);
     }
     const QString column = ColumnIndex{question.table, 0}.toString().chopped(1) + u'N';
-    if (question.topic == ImportQuestion::Topic::TimeColumn)
+    if (question.topic == ImportQuestion::Topic::TimeColumn && question.answers.isEmpty())
         options.prepend(u"--role %1=time for a column of dates such as 2026-02-14"_s.arg(column));
     else if (question.topic == ImportQuestion::Topic::ValueColumn)
         options.prepend(u"--role %1=value or --role %1=ignore"_s.arg(column));
     else if (question.topic == ImportQuestion::Topic::Encoding)
         options += u"name another encoding"_s;
+    else if (question.topic == ImportQuestion::Topic::Currency ||
+             question.topic == ImportQuestion::Topic::Zone)
+        options += u"name another one"_s;
     else if (question.topic == ImportQuestion::Topic::Pairs)
         options += u"--pairs confirm with --set unpair=N for each wrong pair"_s;
     else if (question.topic == ImportQuestion::Topic::Transfers)
@@ -411,7 +421,11 @@ Result<ImportRequest> withStandardInput(ImportRequest request)
     if (!input.open(stdin, QIODevice::ReadOnly))
         return Error{ErrorKind::InvalidArgument, u"Cannot read standard input."_s};
     request.path.clear();
-    request.pastedText = input.readAll();
+    constexpr qint64 chunkSize = 1 << 20;
+    for (QByteArray chunk; !(chunk = input.read(chunkSize)).isEmpty();) {
+        TRY(checkLimit(ImportLimit::FileBytes, request.pastedText.size() + chunk.size()));
+        request.pastedText += chunk;
+    }
     return request;
 }
 
@@ -513,7 +527,7 @@ void addImportCommand(Command parent)
         "A question names the options that answer it. N is a column or TABLE.COLUMN.\n"
         "ROLE is time, time-of-day, year, month, day, minute, am-pm, zone, value, debit,\n"
         "credit, direction, balance, unit, tracker, id, account, payee, label, note or\n"
-        "ignore. --set changes zone, decimal, encoding, separator, signs, kind or scale.");
+        "ignore. --set changes zone, decimal, encoding, currency, signs, kind or scale.");
     ImportArguments &arguments = command.setHandler(runImport, CommandKind::ChangesEntries);
     ImportRequest &request = arguments.request;
     ImportOptions &options = request.options;
@@ -523,7 +537,7 @@ void addImportCommand(Command parent)
         command
             .addHandledOption("--" + std::string(name), valueName, help,
                               [&options, name = QString::fromLatin1(name)](const QString &text) {
-                                  return options.set(name, text);
+                                  return applyImportSetting(options, {name, text});
                               })
             .inOrder();
     command.addHandledOption("--set", "NAME=VALUE", "Change a rarely needed setting, such as zone=UTC",

@@ -8,7 +8,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/conversion/exportcopies.h"
 #include "models/export/exporter.h"
-#include "models/import/importhistory.h"
+#include "models/import/write/importhistory.h"
 #include "models/store/entrystore.h"
 #include "models/store/importedcopies.h"
 #include "sync/internal/logging.h"

@@ -6,7 +6,7 @@
 #include "models/conversion/knowndefinitions.h"
 #include "models/conversion/version2file.h"
 #include "models/entry/entry.h"
-#include "models/import/importhistory.h"
+#include "models/import/write/importhistory.h"
 #include "models/store/entrystore.h"
 #include "sync/internal/filesystem.h"
 

@@ -1,10 +1,10 @@
 #include "models/import/importer.h"
 
-#include "models/import/exportreader.h"
-#include "models/import/importhistory.h"
-#include "models/import/planning/columnsummary.h"
-#include "models/import/profilestore.h"
-#include "models/import/rowmatcher.h"
+#include "models/import/exports/exportreader.h"
+#include "models/import/identity/columnsummary.h"
+#include "models/import/match/rowmatcher.h"
+#include "models/import/write/importhistory.h"
+#include "models/import/write/profilestore.h"
 #include "models/store/entrystore.h"
 #include "models/store/importclaims.h"
 #include "models/subjects/money/import/knownsigns.h"
@@ -238,7 +238,7 @@ private:
             nextBatch = prepareBatch(i + ImportWriter::batchSize);
             TRY_ASSIGN(const auto changes, m_writer->write(rows));
             const qint64 before = m_report.importedCount();
-            countWrittenEntries(changes);
+            countWrittenEntries(changes, matcher);
             record(changes);
             claim.addWritten(changes);
             // An interrupted import continues with the same profile.
@@ -272,10 +272,11 @@ private:
         return {};
     }
 
-    void countWrittenEntries(const QList<RecordChange> &changes)
+    void countWrittenEntries(const QList<RecordChange> &changes, const RowMatcher &matcher)
     {
         for (const RecordChange &change : changes) {
-            if (!change.after || change.collection != entryCollection().name)
+            if ((!change.after && !matcher.withdraws(change.id)) ||
+                change.collection != entryCollection().name)
                 continue;
             if (change.before)
                 ++m_report.changed;
@@ -374,6 +375,23 @@ Result<RecordChange> pairingOf(const EntryStore &store, const Record &record)
     return RecordChange{record.id, Fields(paired).set(member, {}), paired, entryCollection().name};
 }
 
+/// Restores the deleted entries whose digest in \p digests is one of \p wanted, and returns their number.
+Result<qint64> restoreDeleted(EntryStore &store, const QHash<RecordId, QByteArray> &digests,
+                              const QSet<QByteArray> &wanted)
+{
+    qint64 count = 0;
+    for (auto digest = digests.cbegin(); digest != digests.cend() && !wanted.isEmpty(); ++digest) {
+        if (!wanted.contains(*digest))
+            continue;
+        // Stale means that the user has restored the entry already.
+        if (const auto restored = store.restoreEntries({digest.key()}))
+            ++count;
+        else if (restored.error().kind != ErrorKind::Stale)
+            return restored.error();
+    }
+    return count;
+}
+
 /// Restores the entries that the import with \p digests has combined with those that \p undone has unpaired.
 Result<void> restoreTypedParts(EntryStore &store, const QList<RecordChange> &undone,
                                const QHash<RecordId, QByteArray> &digests)
@@ -385,12 +403,7 @@ Result<void> restoreTypedParts(EntryStore &store, const QList<RecordChange> &und
             change.before->value(u"values"_s) != change.after->value(u"values"_s))
             unpaired += ImportHistory::partDigestOf(EntryFields::from(*change.before).importedRow);
     }
-    for (auto part = digests.cbegin(); part != digests.cend() && !unpaired.isEmpty(); ++part) {
-        // Stale means that the user has restored the entry already.
-        const auto restored = unpaired.contains(*part) ? store.restoreEntries({part.key()}) : Result<void>();
-        if (!restored && restored.error().kind != ErrorKind::Stale)
-            return restored;
-    }
+    TRY(restoreDeleted(store, digests, unpaired));
     return {};
 }
 
@@ -499,6 +512,9 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         }
     }
     if (request.writeEntries) {
+        // The entries that the source has withdrawn belong to no pair.
+        TRY_ASSIGN(const qint64 restored, restoreDeleted(*store, digests, {ImportHistory::partDigestOf({})}));
+        result.reverted += restored;
         if (request.options.tracker.isEmpty())
             TRY(withdrawClaim(*store, input.fingerprint));
         for (const Tracker &tracker : request.options.tracker.isEmpty() ? QList<Tracker>() : named)

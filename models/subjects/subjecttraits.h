@@ -28,6 +28,14 @@ struct ValueRule
     QString unit = {}; ///< of the range; if empty, the display unit of the field
 };
 
+/// Regular expressions for the headers of the columns that can fill a check mark, ignoring case.
+struct CheckHeaders
+{
+    QString key = {};      ///< of the field
+    QString same = {};     ///< a tick sets the mark; takes precedence
+    QString opposite = {}; ///< a tick clears the mark
+};
+
 /// The rules for the rows that an import adds to a tracker.
 struct ImportRules
 {
@@ -40,6 +48,8 @@ struct ImportRules
     /// If not empty, each name in a column of a table, such as a drug, needs a tracker of its own. This
     /// regular expression matches the usual headers of that column, ignoring case.
     QString nameHeaders = {};
+    bool isZeroUnmeasured = false;  ///< devices write 0 for the first field if they have measured nothing
+    CheckHeaders checkHeaders = {}; ///< an import asks about any other column of ticks for this field
 };
 
 /// The properties that all trackers of a subject share. The defaults are those of a plain tracker.

@@ -237,12 +237,12 @@ private:
             u"Date,Time,Tracker,Value%1,Note\n%2,,Test,%3,%4\n"_s
                 .arg(unit, m_day.toString(Qt::ISODate), QLatin1StringView(m_input.number), m_input.note())
                 .toUtf8();
-        QVERIFY(request.options.set(u"tracker"_s, m_tracker.name));
+        request.options.tracker = m_tracker.name;
         ImportReport report = importFile(client.handle(), request, {});
         m_message = report.question ? report.question->text : report.notices.join(u' ');
         if (report.question && report.question->topic == ImportQuestion::Topic::FarValues) {
             m_verdict = Verdict::Question;
-            QVERIFY(request.options.set(u"allow"_s, u"far-values"_s));
+            request.options.overruledChecks = ImportOptions::FarValues;
             report = importFile(client.handle(), request, {});
         }
         // Any other question offers only ways to store something else, such as in another tracker.

@@ -759,7 +759,7 @@ void TestImporter::partThenWholeEqualsWhole()
         QVERIFY2(question.topic == ImportQuestion::Topic::Unit ||
                      question.topic == ImportQuestion::Topic::Balance,
                  qPrintable(question.text));
-        unwrap(request.options.set(question.answers.first().option, question.answers.first().value));
+        request.options.apply(question.answers.first().change);
         whole = run("whole", sample);
     }
     QVERIFY(whole.added > 0);
@@ -803,7 +803,7 @@ void TestImporter::exportsImportIntoEmptyAccount()
     runImport(paths(), write("Date,Sleep,Yoga,Label\n2026-02-17,7:30,x,home\n"));
     ImportRequest pills{
         .path = write("Date,Pills\n2026-02-18,2\n"), .writeEntries = true, .isAccepted = true};
-    unwrap(pills.options.set(u"unit"_s, u"2=tablets"_s));
+    pills.options.columns[{0, 1}].unit = u"tablets"_s;
     importFile(paths().database(accountOf(paths())), pills, {});
     QCOMPARE(unwrap(exportEntries(paths().database(accountOf(paths())), {}, path("all.csv"),
                                   ExistingFile::Fail, {}, layout)),

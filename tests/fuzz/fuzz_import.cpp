@@ -1,4 +1,4 @@
-#include "models/import/planning/importplan.h"
+#include "models/import/suggest/importplan.h"
 #include "models/tracker/trackerrecord.h"
 
 #include <QBuffer>

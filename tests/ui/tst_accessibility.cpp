@@ -300,10 +300,9 @@ private Q_SLOTS:
                               true,
                               1,
                               {{.name = QStringLiteral("Amount"), .columns = {{0, 1}}, .isNew = true}}}};
-            report.question = {
-                ImportQuestion::Topic::DecimalPoint,
-                QStringLiteral("1.234"),
-                {{QStringLiteral("1,234.5"), QStringLiteral("decimal"), QStringLiteral("point")}}};
+            report.question = {ImportQuestion::Topic::DecimalPoint,
+                               QStringLiteral("1.234"),
+                               {{QStringLiteral("1,234.5"), {.format = {.decimalPoint = u'.'}}}}};
             report.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
             auto *dialog = new ImportDialog(QStringLiteral("bank.csv"), {}, &f.window);
             dialog->show();

@@ -1,6 +1,6 @@
 #include "ui/importexport/csvmappingview.h"
 
-#include "models/import/parsers/textencoding.h"
+#include "models/import/read/textencoding.h"
 #include "ui/importexport/columnroleheader.h"
 #include "ui/widgets/controls.h"
 
@@ -29,20 +29,23 @@ CsvMappingView::CsvMappingView(QWidget *parent)
 {
     Items encodings;
     for (const QByteArray &name : commonEncodings())
-        encodings += {QString::fromLatin1(name), QString::fromLatin1(name)};
-    Items zones = {{tr("Automatic"), u""_s}, {u"UTC"_s, u"UTC"_s}};
+        encodings += {QString::fromLatin1(name), {.format = {.encoding = name}}};
+    Items zones = {{tr("Automatic"), {.format = {.timeZone = u""_s}}},
+                   {u"UTC"_s, {.format = {.timeZone = u"UTC"_s}}}};
     for (const QByteArray &id : QTimeZone::availableTimeZoneIds()) {
         if (id.contains('/'))
-            zones += {QString::fromLatin1(id), QString::fromLatin1(id)};
+            zones += {QString::fromLatin1(id), {.format = {.timeZone = QString::fromLatin1(id)}}};
     }
     addComboBox(tr("&Dates:"), u"dates"_s,
-                {{tr("Day, month, year"), u"day-first"_s},
-                 {tr("Month, day, year"), u"month-first"_s},
-                 {tr("Year, month, day"), u"year-first"_s}});
-    addComboBox(tr("N&umbers:"), u"decimal"_s, {{tr("1,234.5"), u"point"_s}, {tr("1.234,5"), u"comma"_s}});
+                {{tr("Day, month, year"), {.format = {.dateOrder = DateOrder::DayFirst}}},
+                 {tr("Month, day, year"), {.format = {.dateOrder = DateOrder::MonthFirst}}},
+                 {tr("Year, month, day"), {.format = {.dateOrder = DateOrder::YearFirst}}}});
+    addComboBox(tr("N&umbers:"), u"decimal"_s,
+                {{tr("1,234.5"), {.format = {.decimalPoint = u'.'}}},
+                 {tr("1.234,5"), {.format = {.decimalPoint = u','}}}});
     addComboBox(tr("Time &zone:"), u"zone"_s, zones);
     addComboBox(tr("Si&gns:"), u"signs"_s,
-                {{tr("As in the file"), u"keep"_s}, {tr("Reversed"), u"reverse"_s}});
+                {{tr("As in the file"), {.invertsSigns = false}}, {tr("Reversed"), {.invertsSigns = true}}});
     addComboBox(tr("&Table:"), u"table"_s, {});
     auto *advanced = new QCheckBox(tr("&Advanced"));
     advanced->setObjectName(u"advancedCheckBox"_s);
@@ -50,10 +53,10 @@ CsvMappingView::CsvMappingView(QWidget *parent)
     m_comboBoxes.insert({}, nullptr); // Reserves that position.
     for (QComboBox *comboBox : {addComboBox(tr("En&coding:"), u"encoding"_s, encodings),
                                 addComboBox(tr("Se&parator:"), u"separator"_s,
-                                            {{tr("Comma"), u"comma"_s},
-                                             {tr("Semicolon"), u"semicolon"_s},
-                                             {tr("Tab"), u"tab"_s},
-                                             {tr("Vertical bar"), u"bar"_s}})}) {
+                                            {{tr("Comma"), {.format = {.separator = u','}}},
+                                             {tr("Semicolon"), {.format = {.separator = u';'}}},
+                                             {tr("Tab"), {.format = {.separator = u'\t'}}},
+                                             {tr("Vertical bar"), {.format = {.separator = u'|'}}}})}) {
         setComboBoxVisible(comboBox, false);
         connect(advanced, &QCheckBox::toggled, this,
                 [this, comboBox](bool isOn) { setComboBoxVisible(comboBox, isOn); });
@@ -74,7 +77,7 @@ CsvMappingView::CsvMappingView(QWidget *parent)
     m_grid->addWidget(m_rows, m_grid->rowCount(), 0, 1, -1);
     connect(m_header, &ColumnRoleHeader::roleChosen, this, [this](int column, ColumnRole role) {
         const ColumnIndex index{m_comboBoxes[u"table"_s]->currentData().toInt(), column};
-        Q_EMIT optionChosen(u"role"_s, index.toString() + u'=' + columnRoleName(role));
+        Q_EMIT changeChosen(roleChange({{index, role}}));
     });
     connect(m_header, &ColumnRoleHeader::columnFocused, this, [this](int column) {
         m_rows->scrollTo(m_rows->model()->index(std::max(0, m_rows->rowAt(0)), column));
@@ -82,29 +85,37 @@ CsvMappingView::CsvMappingView(QWidget *parent)
     setReport({});
 }
 
-QComboBox *CsvMappingView::addComboBox(const QString &label, const QString &option, const Items &items)
+QComboBox *CsvMappingView::addComboBox(const QString &label, const QString &name, const Items &items)
 {
     auto *comboBox = new QComboBox;
-    comboBox->setObjectName(option + "Combo"_L1);
+    comboBox->setObjectName(name + "Combo"_L1);
     comboBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     comboBox->setMinimumContentsLength(6);
     comboBox->setPlaceholderText(tr("Automatic"));
-    for (const auto &[text, value] : items)
-        comboBox->addItem(text, value);
+    for (const auto &[text, change] : items)
+        comboBox->addItem(text, QVariant::fromValue(change));
     const auto position = static_cast<int>(m_comboBoxes.size());
     const int column = position % comboBoxesPerRow * 2;
     m_grid->addWidget(createBuddyLabel(label, comboBox), position / comboBoxesPerRow, column, Qt::AlignRight);
     m_grid->addWidget(comboBox, position / comboBoxesPerRow, column + 1);
     m_grid->setColumnStretch(column + 1, 1);
-    connect(comboBox, &QComboBox::activated, this, [this, comboBox, option] {
-        const QString value = comboBox->currentData().toString();
-        if (option == u"table")
+    connect(comboBox, &QComboBox::activated, this, [this, comboBox, name] {
+        if (name == u"table")
             showTable();
-
         else
-            Q_EMIT optionChosen(option, value);
+            Q_EMIT changeChosen(comboBox->currentData().value<ImportOptions>());
     });
-    return m_comboBoxes[option] = comboBox;
+    return m_comboBoxes[name] = comboBox;
+}
+
+/// Selects the item for \p change in the combo box \p name. Adds a missing item if it has a \p text.
+void CsvMappingView::select(const QString &name, const ImportOptions &change, const QString &text)
+{
+    QComboBox *comboBox = m_comboBoxes[name];
+    const QVariant item = QVariant::fromValue(change);
+    if (comboBox->findData(item) < 0 && !text.isEmpty())
+        comboBox->addItem(text, item);
+    comboBox->setCurrentIndex(comboBox->findData(item));
 }
 
 void CsvMappingView::setComboBoxVisible(QComboBox *comboBox, bool isVisible)
@@ -117,17 +128,13 @@ void CsvMappingView::setReport(const ImportReport &report)
 {
     QComboBox *table = m_comboBoxes[u"table"_s];
     const int shownTable = report.question ? report.question->table : table->currentData().toInt();
-    for (QComboBox *comboBox : std::as_const(m_comboBoxes))
-        comboBox->setCurrentIndex(-1);
-    auto options = report.format.toOptions();
-    if (report.invertsSigns)
-        options.emplaceBack(u"signs"_s, *report.invertsSigns ? u"reverse"_s : u"keep"_s);
-    for (const auto &[option, value] : std::as_const(options)) {
-        QComboBox *comboBox = m_comboBoxes[option];
-        if (comboBox->findData(value) < 0)
-            comboBox->addItem(value, value);
-        comboBox->setCurrentIndex(comboBox->findData(value));
-    }
+    const CsvFormat &format = report.format;
+    select(u"encoding"_s, {.format = {.encoding = format.encoding}}, QString::fromLatin1(format.encoding));
+    select(u"separator"_s, {.format = {.separator = format.separator}});
+    select(u"decimal"_s, {.format = {.decimalPoint = format.decimalPoint}});
+    select(u"dates"_s, {.format = {.dateOrder = format.dateOrder}});
+    select(u"zone"_s, {.format = {.timeZone = format.timeZone}}, format.timeZone);
+    select(u"signs"_s, {.invertsSigns = report.invertsSigns});
     m_tables = report.tables;
     table->clear();
     for (int i = 0; i < m_tables.size(); ++i) {
@@ -141,8 +148,8 @@ void CsvMappingView::setReport(const ImportReport &report)
 
 void CsvMappingView::setEditable(bool isEditable)
 {
-    for (const auto &[option, comboBox] : m_comboBoxes.asKeyValueRange())
-        comboBox->setEnabled(isEditable || option == u"table");
+    for (const auto &[name, comboBox] : m_comboBoxes.asKeyValueRange())
+        comboBox->setEnabled(isEditable || name == u"table");
     m_header->setEnabled(isEditable);
 }
 

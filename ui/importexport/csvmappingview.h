@@ -25,19 +25,20 @@ public:
     void setEditable(bool isEditable);
 
 Q_SIGNALS:
-    void optionChosen(const QString &name, const QString &value); ///< see ImportOptions::set()
+    void changeChosen(const ImportOptions &change);
 
 private:
-    /// The text and the option's value of each item of a combo box.
-    using Items = QList<std::pair<QString, QString>>;
+    /// The text and the change of each item of a combo box.
+    using Items = QList<ImportAnswer>;
 
-    QComboBox *addComboBox(const QString &label, const QString &option, const Items &items);
+    QComboBox *addComboBox(const QString &label, const QString &name, const Items &items);
+    void select(const QString &name, const ImportOptions &change, const QString &text = {});
     void setComboBoxVisible(QComboBox *comboBox, bool isVisible);
     void showTable();
 
     QList<ImportTable> m_tables;
     QGridLayout *m_grid;
-    QMap<QString, QComboBox *> m_comboBoxes; ///< by option
+    QMap<QString, QComboBox *> m_comboBoxes; ///< by name
     QTableWidget *m_rows;
     ColumnRoleHeader *m_header;
 };

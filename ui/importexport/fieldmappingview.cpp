@@ -37,13 +37,12 @@ protected:
     void wheelEvent(QWheelEvent *event) override { event->ignore(); }
 };
 
-/// Returns the numbers of \p columns, each followed by \p suffix, as a list for ImportOptions::set().
-QString columnList(const QList<ColumnIndex> &columns, const QString &suffix = {})
+/// Returns a change that gives \p columns the \p role, in addition to \p change.
+ImportOptions withRole(const QList<ColumnIndex> &columns, ColumnRole role, ImportOptions change = {})
 {
-    QStringList items;
     for (const ColumnIndex &column : columns)
-        items += column.toString() + suffix;
-    return items.join(u',');
+        change.columns[column].role = role;
+    return change;
 }
 
 } // namespace
@@ -130,7 +129,8 @@ void FieldMappingView::addTrackerRow(const ImportSeries &series)
     setControl(item, SourceColumn, edit, u"trackerEdit"_s);
     edit->setAccessibleName(tr("Tracker for “%1”").arg(series.name));
     onEdited(edit, [this, name = series.name](const QString &text) {
-        Q_EMIT optionChosen(u"map"_s, name + u'=' + text);
+        // After an empty name, the preview restores the text.
+        Q_EMIT changeChosen(text.isEmpty() ? ImportOptions() : trackerChange(name, text));
     });
 }
 
@@ -143,19 +143,19 @@ void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField
         name->setCursorPosition(0);
         setControl(item, FieldColumn, name, u"fieldEdit"_s);
         onEdited(name, [this, field](const QString &text) {
-            const QString end = field.until ? u'-' + field.until->toString() : QString();
-            Q_EMIT optionChosen(u"field"_s, text + u'=' + columnList(field.columns) + end);
+            FieldChoice choice{text, field.columns, field.until.has_value()};
+            if (field.until)
+                choice.columns += *field.until;
+            Q_EMIT changeChosen(text.isEmpty() ? ImportOptions() : ImportOptions{.fields = {choice}});
         });
     }
     const auto chooseSource = [this, field](const QList<ColumnIndex> &chosen) {
         if (field.until && chosen == field.columns)
             return;
-        if (!chosen.isEmpty())
-            Q_EMIT optionChosen(u"field"_s, field.name + u'=' + columnList(chosen));
-        else if (field.columns.isEmpty() || field.columns.first().part > 0)
-            Q_EMIT optionChosen(u"field"_s, field.name + "=none"_L1);
+        if (!chosen.isEmpty() || field.columns.isEmpty() || field.columns.first().part > 0)
+            Q_EMIT changeChosen({.fields = {{field.name, chosen}}});
         else
-            Q_EMIT optionChosen(u"role"_s, columnList(field.columns, u"=ignore"_s));
+            Q_EMIT changeChosen(withRole(field.columns, ColumnRole::Ignored));
     };
     QComboBox *source = createSourceComboBox(series.table, field.columns, !field.until, chooseSource);
     if (field.until)
@@ -165,19 +165,21 @@ void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField
     if (field.columns.isEmpty())
         return;
 
-    const QString prefix = field.columns.first().toString() + u'=';
+    const ColumnIndex column = field.columns.first();
     auto *unit = new QLineEdit(field.unit);
     unit->setMaxLength(maximumUnitCodePoints);
     unit->setPlaceholderText(tr("None"));
     setControl(item, UnitColumn, unit, u"unitEdit"_s);
-    onEdited(unit, [this, prefix](const QString &text) { Q_EMIT optionChosen(u"unit"_s, prefix + text); });
+    onEdited(unit, [this, column](const QString &text) {
+        Q_EMIT changeChosen(columnChange(column, {.unit = text}));
+    });
     if (field.isNew) {
         auto *kind = new ListComboBox;
         kind->addItems(trackerKindTexts());
         kind->setCurrentIndex(int(field.kind));
         setControl(item, KindColumn, kind, u"kindCombo"_s);
-        connect(kind, &QComboBox::activated, this, [this, prefix](int index) {
-            Q_EMIT optionChosen(u"kind"_s, prefix + trackerKindName(TrackerKind(index)));
+        connect(kind, &QComboBox::activated, this, [this, column](int index) {
+            Q_EMIT changeChosen(columnChange(column, {.kind = TrackerKind(index)}));
         });
     } else {
         item->setText(KindColumn, trackerKindTexts().value(int(field.kind)));
@@ -199,11 +201,7 @@ void FieldMappingView::addRoleRow(int table, ColumnRole role)
     const auto chooseSource = [this, role, columns](const QList<ColumnIndex> &chosen) {
         // A column that no longer names the payee is still a part of the note.
         const ColumnRole formerRole = role == ColumnRole::Payee ? ColumnRole::Note : ColumnRole::Ignored;
-        QStringList items = {columnList(columns, u'=' + columnRoleName(formerRole)),
-                             columnList(chosen, u'=' + columnRoleName(role))};
-        items.removeAll(QString());
-        if (!items.isEmpty())
-            Q_EMIT optionChosen(u"role"_s, items.join(u','));
+        Q_EMIT changeChosen(withRole(chosen, role, withRole(columns, formerRole)));
     };
     QComboBox *comboBox = createSourceComboBox(table, columns, false, chooseSource);
     if (role == ColumnRole::Payee)
@@ -223,8 +221,7 @@ void FieldMappingView::addUnselectedRow(ColumnIndex index)
     setControl(item, FieldColumn, checkBox, u"selectCheckBox"_s);
     checkBox->setAccessibleName(tr("Import “%1”").arg(titleOf(index)));
     connect(checkBox, &QCheckBox::clicked, this, [this, index, hasNumbers] {
-        Q_EMIT optionChosen(u"role"_s, index.toString() + u'=' +
-                                           columnRoleName(hasNumbers ? ColumnRole::Value : ColumnRole::Note));
+        Q_EMIT changeChosen(withRole({index}, hasNumbers ? ColumnRole::Value : ColumnRole::Note));
     });
 }
 

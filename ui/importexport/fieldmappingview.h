@@ -26,7 +26,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void optionChosen(const QString &name, const QString &value); ///< see ImportOptions::set()
+    void changeChosen(const ImportOptions &change);
 
 private:
     using SourceHandler = std::function<void(const QList<ColumnIndex> &)>;

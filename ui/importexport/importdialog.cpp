@@ -20,7 +20,6 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -66,8 +65,8 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     setupUi();
     resizeInCharacters(*this, 150, 44);
     connect(m_destination, &QLineEdit::textChanged, this, &ImportDialog::chooseDestination);
-    connect(m_fields, &FieldMappingView::optionChosen, this, &ImportDialog::chooseOption);
-    connect(m_mapping, &CsvMappingView::optionChosen, this, &ImportDialog::chooseOption);
+    connect(m_fields, &FieldMappingView::changeChosen, this, &ImportDialog::applyChange);
+    connect(m_mapping, &CsvMappingView::changeChosen, this, &ImportDialog::applyChange);
     connect(m_result, &ImportResultView::tablesChosen, this, [this](const QStringList &numbers) {
         m_options.tables = numbers;
         m_options.skippedTables.clear();
@@ -88,7 +87,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
             m_options.confirmsTransfers = true;
         requestPreview();
     });
-    connect(m_result, &ImportResultView::optionsChosen, this, &ImportDialog::chooseForRows);
+    connect(m_result, &ImportResultView::changeChosen, this, &ImportDialog::applyChange);
     for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
         connect(checkBox, &QCheckBox::clicked, this, [this, checkBox] {
             if (checkBox == m_useSavedProfile) // The rows can have other numbers now.
@@ -101,7 +100,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
         if (const auto answer = std::ranges::find(answers, text, &ImportAnswer::text);
             answer != answers.end()) {
             m_result->setFocus(); // The button disappears, and Enter should import.
-            chooseOption(answer->option, answer->value);
+            applyChange(answer->change);
         }
     });
     connect(m_copyButton, &QPushButton::clicked, this,
@@ -152,7 +151,7 @@ void ImportDialog::chooseDestination(const QString &text)
         choice.kind.reset();
     }
     m_options.invertsSigns.reset();
-    chooseOption(u"tracker"_s, name);
+    applyChange({.tracker = name.isNull() ? u""_s : name});
 }
 
 void ImportDialog::setupUi()
@@ -222,44 +221,43 @@ ImportRequest ImportDialog::previewRequest() const
             .source = m_report.source};
 }
 
-void ImportDialog::chooseOption(const QString &name, const QString &value)
+void ImportDialog::applyChange(const ImportOptions &change)
 {
     if (m_state != State::Scanning && m_state != State::Ready)
         return;
-    if (name == u"row") {
-        chooseForRows(name, {value});
-        return;
-    }
-    if (name == u"separator") { // The file has other columns now.
+    const ImportOptions before = m_options;
+    withdrawAnswers(change);
+    m_options.apply(change);
+    if (change.rows.isEmpty() || m_options != before)
+        requestPreview();
+}
+
+/// Discards the earlier choices that may have another meaning after \p change.
+void ImportDialog::withdrawAnswers(const ImportOptions &change)
+{
+    const bool changesColumns = change.format.separator.has_value();
+    const bool changesSeries = changesColumns || !change.format.encoding.isNull() ||
+                               !change.tracker.isNull() || !change.skippedTables.isEmpty();
+    const bool changesDestination = !change.tracker.isNull() || !change.trackers.isEmpty();
+    const bool keepsPairs = !change.rows.isEmpty() || change.confirmsPairs.has_value() ||
+                            change.confirmsTransfers.has_value() || !change.receipts.isEmpty() ||
+                            change.otherReceipts || change.overruledChecks != 0;
+    if (changesColumns) {
         m_options.columns.clear();
         m_options.fields.clear();
     }
-    // The series may have other names now.
-    if (QStringList{u"separator"_s, u"encoding"_s, u"tracker"_s, u"skip-table"_s}.contains(name))
+    if (changesSeries)
         m_options.trackers.clear();
-    // An answer belongs to the values and the destination that it was given for.
-    if (name == u"tracker" || name == u"map") {
+    if (changesDestination) {
         m_options.overruledChecks &= ImportOptions::Balance;
         m_options.similarRows.reset();
         m_options.receipts.clear();
         m_options.otherReceipts.reset();
     }
-    if (!u"pairs transfers income refund received allow"_s.split(u' ').contains(name)) {
+    if (!keepsPairs)
         resetPairs();
-        if (name != u"similar") // The rows can have other numbers now.
-            m_options.rows.clear();
-    }
-    std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
-    requestPreview();
-}
-
-void ImportDialog::chooseForRows(const QString &name, const QStringList &values)
-{
-    const ImportOptions before = m_options;
-    for (const QString &value : values)
-        std::ignore = m_options.set(name, value);
-    if (m_options != before && (m_state == State::Scanning || m_state == State::Ready))
-        requestPreview();
+    if (!keepsPairs && !change.similarRows) // The rows can have other numbers now.
+        m_options.rows.clear();
 }
 
 /// Withdraws each confirmation for which \p report has a pair that the user has not seen, as after a decision
@@ -527,25 +525,30 @@ void ImportDialog::showQuestion(const ImportQuestion &question)
     using Topic = ImportQuestion::Topic;
     QStringList sentences = {question.text};
     if (question.topic == Topic::Encoding)
-        sentences += tr("Confirm it, or choose another one under Advanced.");
+        sentences += tr("Further encodings are under Advanced.");
     else if (question.topic == Topic::TimeColumn || question.topic == Topic::ValueColumn)
         sentences += tr("Choose the role of each column above its name.");
     else if (question.topic == Topic::Field && question.answers.size() > maxAnswerButtons)
         sentences += tr("Choose it in the list of fields.");
+    else if (question.topic == Topic::Currency)
+        sentences += tr("Enter any other as the unit in the list of fields.");
     else if (question.topic == Topic::Pairs)
         sentences += tr("Uncheck the pairs that are different payments.");
     else if (question.topic == Topic::Transfers)
         sentences += tr("Uncheck the rows that are no transfers.");
     QStringList answers;
     // The list of fields has the columns, but neither the times between them nor another tracker.
-    static const QRegularExpression columns(uR"(=[\d./,]+\z)"_s);
+
     const bool isAbridged = question.topic == Topic::Field && question.answers.size() > maxAnswerButtons;
     for (const ImportAnswer &answer : question.answers) {
-        if (!isAbridged || answer.option != u"field" || !answer.value.contains(columns))
+        const FieldChoice choice = answer.change.fields.value(0);
+        if (!isAbridged || choice.columns.isEmpty() || choice.isSpan)
             answers += answer.text;
     }
     if (isAbridged)
         answers = answers.last(std::min(answers.size(), maxAnswerButtons));
+    if (question.topic == Topic::Encoding)
+        answers = answers.mid(0, maxAnswerButtons);
     m_message->showQuestion(sentences.join(u' '), answers, m_skipDuplicates);
 }
 

@@ -58,8 +58,8 @@ private:
     ImportRequest previewRequest() const;
     void setupDestinations();
     void chooseDestination(const QString &text);
-    void chooseOption(const QString &name, const QString &value);
-    void chooseForRows(const QString &name, const QStringList &values);
+    void applyChange(const ImportOptions &change);
+    void withdrawAnswers(const ImportOptions &change);
     bool reopenQuestions(const ImportReport &report);
     void resetPairs();
     void startImport();

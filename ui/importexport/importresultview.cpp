@@ -98,17 +98,17 @@ ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
     m_noticeList->setHeaderHidden(true);
     setTabVisible(indexOf(m_noticeList), false);
     setCornerWidget(m_choices);
-    connect(m_choices, &RowChoiceBar::optionsChosen, this, &ImportResultView::optionsChosen);
+    connect(m_choices, &RowChoiceBar::changeChosen, this, &ImportResultView::changeChosen);
     connect(m_entryList, &QTreeWidget::itemSelectionChanged, this, &ImportResultView::showSelectedRows);
     connect(this, &QTabWidget::currentChanged, this, &ImportResultView::showSelectedRows);
     connect(m_pairList, &QTreeWidget::itemChanged, this,
             [this] { Q_EMIT pairsRejected(uncheckedNumbers(*m_pairList, false)); });
     connect(m_transferList, &QTreeWidget::itemChanged, this, [this](const QTreeWidgetItem *item) {
-        const QString action = item->checkState(0) == Qt::Checked ? u"=transfer"_s : u"=payment"_s;
+        const RowChoice choice{.isTransfer = item->checkState(0) == Qt::Checked};
         if (item->data(0, isOtherSideRole).toBool())
             Q_EMIT transfersRejected(uncheckedNumbers(*m_transferList, true));
         else
-            Q_EMIT optionsChosen(u"row"_s, {item->data(0, Qt::UserRole).toString() + action});
+            Q_EMIT changeChosen({.rows = {{item->data(0, Qt::UserRole).toLongLong(), choice}}});
     });
     connect(m_tableList, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem *changed) {
         QStringList numbers;

@@ -31,7 +31,7 @@ Q_SIGNALS:
     void tablesChosen(const QStringList &numbers);        ///< see ImportOptions::tables; never empty
     void pairsRejected(const QList<qint64> &numbers);     ///< see ImportOptions::rejectedPairs
     void transfersRejected(const QList<qint64> &numbers); ///< see ImportOptions::rejectedTransfers
-    void optionsChosen(const QString &name, const QStringList &values); ///< see ImportOptions::set()
+    void changeChosen(const ImportOptions &change);
 
 private:
     QTreeWidget *addList(const QString &title, const QString &name, const QStringList &columns);

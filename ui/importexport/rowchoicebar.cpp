@@ -33,12 +33,12 @@ RowChoiceBar::RowChoiceBar(QWidget *parent)
     row->addWidget(m_leaveOut);
     connect(m_label, &QLineEdit::editingFinished, this, [this] {
         if (std::exchange(m_shownLabel, m_label->text()) != m_label->text())
-            choose(u"label"_s, m_shownLabel);
+            choose({.label = m_shownLabel.simplified()});
     });
     connect(m_transfer, &QCheckBox::clicked, this,
-            [this](bool isChecked) { choose(u"row"_s, isChecked ? u"transfer"_s : u"payment"_s, true); });
+            [this](bool isChecked) { choose({.isTransfer = isChecked}); });
     connect(m_leaveOut, &QCheckBox::clicked, this,
-            [this](bool isChecked) { choose(u"row"_s, isChecked ? u"skip"_s : u"keep"_s); });
+            [this](bool isChecked) { choose({.isLeftOut = isChecked}); });
     setRows({});
 }
 
@@ -65,14 +65,14 @@ void RowChoiceBar::setRows(const QList<Row> &rows)
 
 void RowChoiceBar::setLabels(const QStringList &labels) { m_label->setSuggestions(labels); }
 
-void RowChoiceBar::choose(const QString &name, const QString &value, bool needsPayment)
+void RowChoiceBar::choose(const RowChoice &choice)
 {
-    QStringList values;
+    ImportOptions change;
     for (const Row &row : std::as_const(m_rows)) {
-        if (row.isPayment || !needsPayment)
-            values += QString::number(row.source.number) + u'=' + value;
+        if (row.isPayment || !choice.isTransfer.has_value())
+            change.rows.insert(row.source.number, choice);
     }
-    Q_EMIT optionsChosen(name, values);
+    Q_EMIT changeChosen(change);
 }
 
 /// Enter ends a label, and must not also start the import.

@@ -30,13 +30,13 @@ public:
     void setLabels(const QStringList &labels); ///< sets the completions
 
 Q_SIGNALS:
-    void optionsChosen(const QString &name, const QStringList &values); ///< see ImportOptions::set()
+    void changeChosen(const ImportOptions &change);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void choose(const QString &name, const QString &value, bool needsPayment = false);
+    void choose(const RowChoice &choice);
 
     QList<Row> m_rows;
     QString m_shownLabel;

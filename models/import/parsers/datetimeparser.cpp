@@ -63,14 +63,22 @@ const CalendarWords &calendarWords()
     return words;
 }
 
+constexpr std::pair<QStringView, QStringView> ambiguousZones[] = {
+    {u"CST", u"America/Chicago Asia/Shanghai America/Mexico_City"},
+    {u"CDT", u"America/Chicago America/Havana"},
+    {u"IST", u"Asia/Kolkata Europe/Dublin Asia/Jerusalem"},
+    {u"AST", u"America/Halifax America/Puerto_Rico Asia/Riyadh"}};
+
 std::optional<std::chrono::minutes> offsetOfAbbreviation(QStringView word)
 {
     static constexpr std::pair<QStringView, int> offsets[] = {
-        {u"Z", 0},      {u"UTC", 0},    {u"GMT", 0},    {u"WET", 0},    {u"WEST", 60},  {u"BST", 60},
-        {u"CET", 60},   {u"MEZ", 60},   {u"CEST", 120}, {u"MESZ", 120}, {u"EET", 120},  {u"EEST", 180},
-        {u"MSK", 180},  {u"SGT", 480},  {u"HKT", 480},  {u"KST", 540},  {u"JST", 540},  {u"AEST", 600},
-        {u"AEDT", 660}, {u"NZST", 720}, {u"NZDT", 780}, {u"EST", -300}, {u"EDT", -240}, {u"MST", -420},
-        {u"MDT", -360}, {u"PST", -480}, {u"PDT", -420}};
+        {u"Z", 0},      {u"UTC", 0},    {u"GMT", 0},    {u"WET", 0},     {u"WEST", 60},   {u"BST", 60},
+        {u"CET", 60},   {u"MEZ", 60},   {u"CEST", 120}, {u"MESZ", 120},  {u"EET", 120},   {u"EEST", 180},
+        {u"MSK", 180},  {u"SGT", 480},  {u"HKT", 480},  {u"KST", 540},   {u"JST", 540},   {u"AEST", 600},
+        {u"AEDT", 660}, {u"NZST", 720}, {u"NZDT", 780}, {u"EST", -300},  {u"EDT", -240},  {u"MST", -420},
+        {u"MDT", -360}, {u"PST", -480}, {u"PDT", -420}, {u"AKST", -540}, {u"AKDT", -480}, {u"HST", -600},
+        {u"ADT", -180}, {u"NST", -210}, {u"NDT", -150}, {u"BRT", -180},  {u"SAST", 120},  {u"PKT", 300},
+        {u"ICT", 420},  {u"WIB", 420},  {u"AWST", 480}, {u"PHT", 480},   {u"ACST", 570},  {u"ACDT", 630}};
     for (const auto &[name, minutes] : offsets) {
         if (word.compare(name, Qt::CaseInsensitive) == 0)
             return std::chrono::minutes(minutes);
@@ -268,8 +276,10 @@ private:
             m_result.utcOffset = m_result.utcOffset.value_or(*offset);
             return true;
         }
-        if (m_hasClock && isOneOf({u"CST", u"CDT", u"IST"}))
-            return m_result.hasAmbiguousZone = true;
+        if (const QStringView zone = m_hasClock ? ambiguousZoneName(word) : QStringView(); !zone.isEmpty()) {
+            m_result.ambiguousZone = zone;
+            return true;
+        }
         const QString folded = foldText(word.toString());
         if (const int month = calendarWords().months.value(folded)) {
             if (m_startsWithWeekday && !m_parts.isEmpty() && m_parts[0].digits == 0)
@@ -352,6 +362,30 @@ std::optional<ParsedDateTime> ParsedDateTime::parseEpoch(QStringView text)
                           .utcOffset = 0min};
 }
 
+std::optional<ParsedDateTime> ParsedDateTime::parseDayNumber(QStringView text)
+{
+    constexpr double first = 20'000;
+    constexpr double last = 73'050;
+    const double number = text.toString().replace(u',', u'.').toDouble();
+    if (!(number >= first && number <= last) || (text.size() > 5 && text[5] != u'.' && text[5] != u','))
+        return std::nullopt;
+    const auto seconds = std::chrono::seconds(qRound64(number * 86'400));
+    const QDate day = QDate(1899, 12, 30).addDays(seconds / 24h);
+    ParsedDateTime result{.parts = {{{day.year(), 4}, {day.month(), 2}, {day.day(), 2}}}, .hasDate = true};
+    if (seconds % 24h != 0s)
+        result.timeOfDay = seconds % 24h;
+    return result;
+}
+
+std::optional<ParsedDateTime> ParsedDateTime::parseSixDigits(QStringView text)
+{
+    const int number = text.toInt();
+    if (text.size() < 5 || text.size() > 6 || !text.front().isDigit() || number == 0)
+        return std::nullopt;
+    return ParsedDateTime{.parts = {{{number / 10'000, 2}, {number / 100 % 100, 2}, {number % 100, 2}}},
+                          .hasDate = true};
+}
+
 std::optional<ParsedDateTime> ParsedDateTime::parseNumericTime(QStringView text)
 {
     static const QRegularExpression pattern(uR"(^(\d\d?)(?:[.,]?(\d\d)(?:\.?(\d\d))?)?(\s*\p{L}.*)?$)"_s);
@@ -395,6 +429,22 @@ bool isDateText(QStringView text)
 std::optional<std::chrono::minutes> parseUtcOffset(QStringView text)
 {
     return DateTimeScanner(text).scanOffset();
+}
+
+QStringView ambiguousZoneName(QStringView text)
+{
+    for (const auto &[name, zones] : ambiguousZones) {
+        if (text.compare(name, Qt::CaseInsensitive) == 0)
+            return name;
+    }
+    return {};
+}
+
+QStringList zonesAbbreviatedAs(QStringView abbreviation)
+{
+    const auto *found =
+        std::ranges::find(ambiguousZones, abbreviation, &std::pair<QStringView, QStringView>::first);
+    return found == std::end(ambiguousZones) ? QStringList() : found->second.toString().split(u' ');
 }
 
 QTimeZone parseTimeZoneName(QStringView text)

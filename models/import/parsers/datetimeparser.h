@@ -33,7 +33,7 @@ struct ParsedDateTime
     bool isDotSeparated = false;                ///< as in 03.04.2026
     std::optional<Milliseconds> timeOfDay = {}; ///< from 0 to 24 hours
     std::optional<std::chrono::minutes> utcOffset = {};
-    bool hasAmbiguousZone = false; ///< the text names a zone such as CST, which has several meanings
+    QStringView ambiguousZone = {}; ///< see ambiguousZoneName()
 
     /// Parses \p text. Months can have names in most languages, and names of weekdays are ignored.
     ///
@@ -42,6 +42,11 @@ struct ParsedDateTime
     /// Parses seconds, milliseconds, microseconds or nanoseconds since 1970. Only the years 2001 to 2099 are
     /// accepted, so the number of digits determines the unit.
     static std::optional<ParsedDateTime> parseEpoch(QStringView text);
+    /// Parses the number of days since December 30, 1899, which is a spreadsheet's date without its format. A
+    /// fraction is the time of day. Only the years 1954 to 2099 are accepted.
+    static std::optional<ParsedDateTime> parseDayNumber(QStringView text);
+    /// Parses a date such as `260213`. A spreadsheet can have removed a leading zero.
+    static std::optional<ParsedDateTime> parseSixDigits(QStringView text);
     /// Parses a time of day that is also a number: `7.45`, `0745`, `074500`, or the hour alone.
     static std::optional<ParsedDateTime> parseNumericTime(QStringView text);
 
@@ -56,6 +61,11 @@ bool isDateText(QStringView text);
 
 /// Parses a UTC offset or the abbreviation of one, such as `+01:00`, `GMT-5`, `Z` or `CEST`.
 std::optional<std::chrono::minutes> parseUtcOffset(QStringView text);
+
+/// Returns a static copy of \p text if it is an abbreviation such as `CST`, which several zones use.
+QStringView ambiguousZoneName(QStringView text);
+/// Returns the IANA names of the zones that use the ambiguous \p abbreviation.
+QStringList zonesAbbreviatedAs(QStringView abbreviation);
 
 /// Returns the zone for an IANA name such as `Europe/Berlin`, or for text that parseUtcOffset() accepts.
 /// Otherwise, the result is invalid.

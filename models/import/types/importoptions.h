@@ -48,10 +48,6 @@ constexpr bool isValueRole(ColumnRole role)
 
 constexpr bool isNoteRole(ColumnRole role) { return role == ColumnRole::Note || role == ColumnRole::Payee; }
 
-/// Return the names that options and profiles use, in the order of allDateOrders and allDecimalPoints.
-const QStringList &dateOrderNames();
-const QStringList &decimalPointNames();
-
 /// Identifies a column in a file that can have several tables. Both indexes start at 0.
 struct ColumnIndex
 {
@@ -59,10 +55,9 @@ struct ColumnIndex
     int column = 0;
     int part = 0; ///< see ColumnRule::part
 
-    /// Returns the form that options use: `2` for the second column, `3.2` for that of the third table, and
+    /// Returns the form that users see: `2` for the second column, `3.2` for that of the third table, and
     /// `2/1` for the first number in its cells.
     QString toString() const;
-    static std::optional<ColumnIndex> fromString(const QString &text);
 
     auto operator<=>(const ColumnIndex &) const = default;
 };
@@ -76,11 +71,18 @@ struct CsvFormat
     std::optional<DateOrder> dateOrder = {};
     QString timeZone = {}; ///< for times without an offset; see parseTimeZoneName()
 
-    /// Returns the arguments for ImportOptions::set() that select the members that are set.
-    QList<std::pair<QString, QString>> toOptions() const;
-
     bool operator==(const CsvFormat &) const = default;
 };
+
+/// The values of a setting, with their names in profiles and on the command line.
+template<typename T>
+using NamedValues = QList<std::pair<QString, T>>;
+
+NamedValues<std::optional<QChar>> namedSeparators();
+NamedValues<std::optional<QChar>> namedDecimalPoints();
+NamedValues<std::optional<DateOrder>> namedDateOrders();
+NamedValues<std::optional<TrackerKind>> namedKinds();
+NamedValues<ColumnRole> namedRoles();
 
 /// Maps the text of a cell to its number. An empty number means that the cell has no value.
 using WordMap = QMap<QString, std::optional<Decimal>>;
@@ -94,6 +96,7 @@ struct ColumnChoice
     std::optional<Decimal> scale = {};
     QString tracker = {}; ///< the name of a tracker that receives only this column
     WordMap words = {};
+    std::optional<bool> isOpposite = {}; ///< a tick in the column clears the check mark of its field
 
     bool operator==(const ColumnChoice &) const = default;
 };
@@ -121,7 +124,8 @@ struct RowChoice
 /// The treatment of a row that resembles an existing entry, but differs from it.
 enum class SimilarRows { Update, KeepBoth, Skip };
 
-/// The user's corrections to the profile of a table, and the answers to questions.
+/// The user's corrections to the profile of a table, and the answers to questions. An object in which only
+/// some members are set is a *change*; see apply().
 struct ImportOptions
 {
     /// The checks that the user can overrule.
@@ -154,11 +158,20 @@ struct ImportOptions
     QList<qint64> rejectedTransfers = {};       ///< exceptions to that confirmation, by ImportPair::number
     QMap<qint64, RowChoice> rows = {};          ///< by ImportPair::number
 
-    /// Applies the setting \p name; see "Settings" in import.md. The command line and the wizard use the same
-    /// settings. Fails with InvalidArgument and describes the expected \p value.
-    Result<void> set(const QString &name, const QString &value);
+    std::optional<QString> currency = {}; ///< of a new field of money if the file names none; can be empty
+
+    /// Adds the members that are set in \p change. They replace any earlier choice that contradicts them. A
+    /// string is set unless it is null.
+    void apply(const ImportOptions &change);
 
     bool operator==(const ImportOptions &) const = default;
 };
+
+/// Returns the change that applies \p choice to \p column.
+ImportOptions columnChange(ColumnIndex column, const ColumnChoice &choice);
+/// Returns the change that gives each column of \p roles its role.
+ImportOptions roleChange(const QMap<ColumnIndex, ColumnRole> &roles);
+/// Returns the change that sends \p series to the tracker with the name \p tracker.
+ImportOptions trackerChange(const QString &series, const QString &tracker);
 
 } // namespace daybook

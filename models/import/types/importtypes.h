@@ -141,9 +141,8 @@ struct PreviewRow
 /// One way to answer an ImportQuestion.
 struct ImportAnswer
 {
-    QString text;   ///< translated; suitable for a button
-    QString option; ///< with `value`, the arguments for ImportOptions::set()
-    QString value;
+    QString text; ///< translated; suitable for a button
+    ImportOptions change;
 };
 
 /// A decision that the user must make before anything is imported.
@@ -173,6 +172,8 @@ struct ImportQuestion
         Field,
         Kind,
         Transfers,
+        Currency,
+        Zone,
     };
 
     Topic topic = Topic::Encoding;

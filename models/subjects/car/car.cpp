@@ -35,10 +35,15 @@ class CarSubject final : public MeterSubject
 
 public:
     CarSubject()
-        : MeterSubject({.name = u"car"_s,
-                        .hasRefunds = false,
-                        .leadsWithRatio = true,
-                        .limits = SubjectTraits::Limits::None})
+        : MeterSubject(
+              {.name = u"car"_s,
+               .hasRefunds = false,
+               .leadsWithRatio = true,
+               .limits = SubjectTraits::Limits::None,
+               .importRules = {
+                   .checkHeaders = {carfield::partial,
+                                    u"par[tcz]i[ae]l|teil|\\b(not|non|nicht)\\b|un(full|filled)|부분"_s,
+                                    u"full|filled|voll|plein|llen[oa]|pieno|가득"_s}}})
     {
     }
 

@@ -17,8 +17,10 @@ public:
                    .isHealthMeasurement = true,
                    .limits = SubjectTraits::Limits::Lower,
                    .valueRules = valueRules(),
-                   .importRules = {
-                       .isDatedByEnd = true, .isSameEvent = isSameNight, .noticeFor = sharedDayNotice}})
+                   .importRules = {.isDatedByEnd = true,
+                                   .isSameEvent = isSameNight,
+                                   .noticeFor = sharedDayNotice,
+                                   .isZeroUnmeasured = true}})
     {
     }
 

@@ -1,4 +1,4 @@
-#include "models/import/importwriter.h"
+#include "models/import/write/importwriter.h"
 #include "sync/storage/maintenance/accounttransfer.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"

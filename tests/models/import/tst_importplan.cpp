@@ -1,7 +1,8 @@
-#include "models/import/planning/importplan.h"
+#include "models/import/suggest/importplan.h"
 
-#include "models/import/profilestore.h"
-#include "models/import/rowidentity.h"
+#include "app/cli/importsettings.h"
+#include "models/import/identity/rowidentity.h"
+#include "models/import/write/profilestore.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
@@ -30,9 +31,9 @@ struct PlannedFile
                          const QString &path = {})
     {
         static const QList<ImportProfile> shipped = unwrap(shippedProfiles());
-        ImportOptions options;
+        ImportOptions options{.currency = QString()};
         for (const QStringList words = QProcess::splitCommand(arguments); const QString &word : words)
-            unwrap(options.set(word.section(u'=', 0, 0), word.section(u'=', 1)));
+            unwrap(applyImportSetting(options, {word.section(u'=', 0, 0), word.section(u'=', 1)}));
         context.today = QDate(2026, 12, 1);
         context.shippedProfiles = shipped;
         QBuffer buffer(&bytes);
@@ -86,7 +87,7 @@ QStringList describe(const PlannedFile &file)
 {
     const ImportReport &report = file.report;
     const QStringList topics =
-        u"encoding decimal dates time value role direction word balance sign tracker far copies similar income table year scale unit pairs field kind"_s
+        u"encoding decimal dates time value role direction word balance sign tracker far copies similar income table year scale unit pairs field kind transfers currency zone"_s
             .split(u' ');
     if (report.error || report.question)
         return {report.error ? u"error"_s : u"question: "_s + topics.value(int(report.question->topic))};
@@ -183,7 +184,7 @@ void TestImportPlan::readsSampleFiles()
         const auto question = PlannedFile(fileContents(path), answers.join(u' '), {}, path).report.question;
         for (const ImportAnswer &answer : question.value_or(ImportQuestion()).answers) {
             if (answer.text == u"USD")
-                answers += answer.option + u'=' + answer.value;
+                answers += u"unit="_s + settingsFor(answer.change).constFirst().value;
         }
         if (!question)
             break;

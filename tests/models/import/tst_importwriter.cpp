@@ -1,4 +1,4 @@
-#include "models/import/importwriter.h"
+#include "models/import/write/importwriter.h"
 
 #include "models/store/daybookschema.h"
 #include "sync/storage/maintenance/secureerase.h"

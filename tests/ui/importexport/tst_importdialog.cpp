@@ -165,7 +165,7 @@ private Q_SLOTS:
         ImportReport paired = report(0, 0);
         paired.pairs = {{1, 2, u"Landlord"_s, u"Rent"_s, true}, {7, 8, u"Cafe"_s, u"Coffee"_s}};
         paired.question = {
-            ImportQuestion::Topic::Pairs, u"Pairs"_s, {{u"Confirm"_s, u"pairs"_s, u"confirm"_s}}};
+            ImportQuestion::Topic::Pairs, u"Pairs"_s, {{u"Confirm"_s, {.confirmsPairs = true}}}};
         m_dialog->setReport(paired);
         auto *pairs = childNamed<QTreeWidget>(*m_dialog, "pairList");
         QVERIFY(pairs->isVisible() && !button("importButton")->isEnabled());
@@ -189,7 +189,8 @@ private Q_SLOTS:
         m_dialog->setReport(report(812, 3));
         const QString preview = summary();
         QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
-        QCOMPARE(comboBox("datesCombo")->currentData().toString(), QStringLiteral("day-first"));
+        QCOMPARE(comboBox("datesCombo")->currentData().value<ImportOptions>().format.dateOrder,
+                 DateOrder::DayFirst);
         QCOMPARE(childNamed<QTableWidget>(*m_dialog, "fileTable")->item(0, 1)->text(),
                  QStringLiteral("45,85"));
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
@@ -217,7 +218,7 @@ private Q_SLOTS:
     {
         const auto options = [this] { return m_requests.last().options; };
         m_dialog->setReport(report(2, 0));
-        selectItem("datesCombo", QStringLiteral("month-first"));
+        selectFormat("datesCombo", {.dateOrder = DateOrder::MonthFirst});
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(!options().format.decimalPoint); // The decimal point is still auto-detected.
         QTest::keyClick(comboBox("roleCombo0"), Qt::Key_Down);
@@ -231,11 +232,11 @@ private Q_SLOTS:
         QCOMPARE(options().tracker, QStringLiteral("Rent"));
         button("skipDuplicatesCheckBox")->click();
         QVERIFY(!m_requests.last().skipDuplicates);
-        selectItem("separatorCombo", QStringLiteral("tab")); // A new separator resets the roles.
+        selectFormat("separatorCombo", {.separator = u'\t'}); // A new separator resets the roles.
         QCOMPARE(options().format.separator, QLatin1Char('\t'));
         QVERIFY(options().columns.isEmpty());
         m_dialog->setReport(report(2, 0));
-        selectItem("datesCombo", QStringLiteral("month-first"));
+        selectFormat("datesCombo", {.dateOrder = DateOrder::MonthFirst});
         QVERIFY(!button("importButton")->isEnabled()); // The user has not seen the effect yet.
         m_dialog->setReport(report(2, 0));
         QTest::mouseClick(button("importButton"), Qt::LeftButton);
@@ -247,10 +248,10 @@ private Q_SLOTS:
     {
         ImportReport ambiguous = report(0, 0);
         ambiguous.format.dateOrder.reset();
-        ambiguous.question = {
-            ImportQuestion::Topic::DateOrder,
-            QStringLiteral("03/04/2026"),
-            {{u"Day"_s, u"dates"_s, u"day-first"_s}, {u"Month"_s, u"dates"_s, u"month-first"_s}}};
+        ambiguous.question = {ImportQuestion::Topic::DateOrder,
+                              QStringLiteral("03/04/2026"),
+                              {{u"Day"_s, {.format = {.dateOrder = DateOrder::DayFirst}}},
+                               {u"Month"_s, {.format = {.dateOrder = DateOrder::MonthFirst}}}}};
         m_dialog->setReport(ambiguous);
         auto *message = m_dialog->findChild<InlineMessage *>();
         VERIFY_CONTAINS(message->text(), ambiguous.question->text);
@@ -353,11 +354,11 @@ private:
     QString summary() const { return visibleText(*m_dialog, "summaryLabel"); }
     QComboBox *comboBox(const char *name) const { return childNamed<QComboBox>(*m_dialog, name); }
     /// Selects the item with \p data by keyboard.
-    void selectItem(const char *name, const QVariant &data) const
+    void selectFormat(const char *name, const CsvFormat &format) const
     {
         QComboBox *box = comboBox(name);
         box->setFocus();
-        const int index = box->findData(data);
+        const int index = box->findData(QVariant::fromValue(ImportOptions{.format = format}));
         QVERIFY2(index >= 0, name);
         while (box->currentIndex() != index)
             QTest::keyClick(box, box->currentIndex() < index ? Qt::Key_Down : Qt::Key_Up);

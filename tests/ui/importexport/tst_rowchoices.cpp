@@ -79,7 +79,7 @@ private Q_SLOTS:
     {
         m_report.transfers = {{.number = 4, .rowText = u"a"_s, .entryText = u"b"_s, .isOtherSide = true}};
         m_report.question = {
-            ImportQuestion::Topic::Transfers, u"?"_s, {{u"Confirm"_s, u"transfers"_s, u"confirm"_s}}};
+            ImportQuestion::Topic::Transfers, u"?"_s, {{u"Confirm"_s, {.confirmsTransfers = true}}}};
         m_dialog->setReport(m_report);
         Q_EMIT m_dialog->findChild<InlineMessage *>()->suggestionChosen(u"Confirm"_s);
         m_report.question.reset();

@@ -123,15 +123,15 @@ void IncomeClassifier::addTo(ImportReport &report) const
                             tr("Is “%1” income, a refund that reduces your spending, or a transfer from your "
                                "own account, which does not count?")
                                 .arg(summary.join(u' ').trimmed()),
-                            {{tr("Income"), u"income"_s, description},
-                             {tr("Refund"), u"refund"_s, description},
-                             {tr("Transfer"), u"row"_s, u"%1=transfer"_s.arg(found.key())}}};
+                            {{tr("Income"), {.receipts = {{description, PaymentKind::Income}}}},
+                             {tr("Refund"), {.receipts = {{description, PaymentKind::Refund}}}},
+                             {tr("Transfer"), {.rows = {{found.key(), {.isTransfer = true}}}}}}};
     if (m_undecided.size() > 1) {
         question.text += u' ' + tr("Rows left to decide: %L1.").arg(m_undecided.size());
         question.answers.append(
-            {tr("All %L1 Are Income").arg(m_undecided.size()), u"received"_s, u"income"_s});
+            {tr("All %L1 Are Income").arg(m_undecided.size()), {.otherReceipts = PaymentKind::Income}});
         question.answers.append(
-            {tr("All %L1 Are Refunds").arg(m_undecided.size()), u"received"_s, u"refund"_s});
+            {tr("All %L1 Are Refunds").arg(m_undecided.size()), {.otherReceipts = PaymentKind::Refund}});
     }
     report.ask(question);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/import/parsers/table.h"
-#include "models/import/profile/importprofile.h"
+#include "models/import/apply/importprofile.h"
+#include "models/import/read/table.h"
 
 namespace daybook {
 

@@ -244,8 +244,8 @@ void PaymentReview::addNotices()
                       tr("Rows whose amount has left or reached another of your accounts: %L1. If these are "
                          "transfers, neither side counts as spending or income.")
                           .arg(count),
-                      {{tr("Confirm Transfers"), u"transfers"_s, u"confirm"_s},
-                       {tr("Keep as Payments"), u"transfers"_s, u"keep-payments"_s}}});
+                      {{tr("Confirm Transfers"), {.confirmsTransfers = true}},
+                       {tr("Keep as Payments"), {.confirmsTransfers = false}}}});
     if (const qsizetype count = m_decisions.skipped.size(); count > 0)
         m_report.notices += tr("Rows that are skipped as transfers: %L1 sent, %L2 received.")
                                 .arg(count - m_skippedReceiptCount)

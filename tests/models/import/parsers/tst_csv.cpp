@@ -1,9 +1,9 @@
 #include "models/calendar/timeresolver.h"
 #include "models/export/formats/csvformat.h"
-#include "models/import/parsers/csvreader.h"
 #include "models/import/parsers/datetimeparser.h"
 #include "models/import/parsers/numberparser.h"
-#include "models/import/parsers/textencoding.h"
+#include "models/import/read/csvreader.h"
+#include "models/import/read/textencoding.h"
 #include "tests/support/testing.h"
 
 #include <QStringEncoder>
@@ -18,11 +18,8 @@ class TestCsv : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void detectsEncoding_data();
-    void detectsEncoding();
-    void asksForUncertainEncoding_data();
-    void asksForUncertainEncoding();
-    void truncatedCharacterIsStillUtf8();
+    void decodesText_data();
+    void decodesText();
     void marksInvalidBytes();
     void knowsZoneAliases();
     void splitsRows_data();
@@ -36,7 +33,7 @@ private Q_SLOTS:
     void formulaEscapingRoundTrips();
 };
 
-void TestCsv::detectsEncoding_data()
+void TestCsv::decodesText_data()
 {
     QTest::addColumn<QByteArray>("encoding");
     QTest::addColumn<QString>("text");
@@ -53,8 +50,7 @@ void TestCsv::detectsEncoding_data()
     row("utf-8", "BOMvalue");
     row("utf-16le", "BOM값");
     row("utf-16be", "BOM값");
-    row("utf-16le", "1;");
-    row("utf-16be", "1;");
+
     row("windows-1252", "Café € – ü", "436166e92080209620fc");
     row("windows-1252", "Café", "436166e9");
     row("windows-1252", "Alimentação;Educação", "416c696d656e7461e7e36f3b4564756361e7e36f");
@@ -66,34 +62,13 @@ void TestCsv::detectsEncoding_data()
     row("gb18030", "日期,金额", "c8d5c6da2cbdf0b6ee");
 }
 
-void TestCsv::detectsEncoding()
+void TestCsv::decodesText()
 {
     QFETCH(QByteArray, encoding);
     QFETCH(QString, text);
     QFETCH(QByteArray, bytes);
-    QCOMPARE(detectEncoding(bytes).name, encoding);
-    QVERIFY(detectEncoding(bytes).isCertain);
+    QCOMPARE(evidentEncoding(bytes), encoding.startsWith("utf") ? encoding : QByteArray());
     QCOMPARE(decodeText(bytes, encoding), text.remove(QChar(0xFEFF)));
-}
-
-void TestCsv::asksForUncertainEncoding_data()
-{
-    QTest::addColumn<QByteArray>("bytes");
-    QTest::newRow("windows-1250: Chleb, masło") << QByteArray::fromHex("43686c65622c206d6173b36f");
-    QTest::newRow("windows-1251: хлеб") << QByteArray::fromHex("f5ebe5e1");
-    QTest::newRow("windows-1253: ψωμί") << QByteArray::fromHex("f8f9ecdf");
-}
-
-void TestCsv::asksForUncertainEncoding()
-{
-    QFETCH(QByteArray, bytes);
-    QVERIFY(!detectEncoding(bytes).isCertain);
-}
-
-/// Some applications truncate text in the middle of a character.
-void TestCsv::truncatedCharacterIsStillUtf8()
-{
-    QCOMPARE(detectEncoding("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30)).name, "utf-8");
 }
 
 void TestCsv::marksInvalidBytes()
@@ -133,7 +108,7 @@ void TestCsv::splitsRows_data()
     row("quotation mark in an unquoted cell", "6\" pipe,b", "1:6\" pipe/b");
     row("undoubled quotation marks", R"("a "b" c",d)", R"(1:a "b" c/d)");
     row("unterminated quotation mark", "a\n\"b,c\nd", "1:a|2:\"b/c|3:d");
-    row("quotation marks around rows", "2026-04-03,\"a\n2026-04-04,6\"", "1:2026-04-03/\"a|2:2026-04-04/6\"");
+    row("quotation marks around rows", "2026-04-03,\"a\n2026-04-04,6\"", "1:2026-04-03/a\n2026-04-04,6");
     row("spaces are preserved", " a , b", "1: a / b");
     row("spaces around quotation marks", "a, \"b,c\" ,=\"007\"", "1:a/b,c/007");
 }
@@ -141,7 +116,8 @@ void TestCsv::splitsRows_data()
 void TestCsv::splitsRows()
 {
     QFETCH(QString, text);
-    const CsvDocument document(text, u',');
+    ReaderEdition edition;
+    const CsvDocument document(text, u',', edition);
     QStringList rows;
     for (qsizetype i = 0; i < document.rowCount(); ++i) {
         const CsvRow row = document.row(i);

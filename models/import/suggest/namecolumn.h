@@ -1,0 +1,16 @@
+#pragma once
+
+#include "models/import/suggest/tablemapper.h"
+
+namespace daybook {
+
+/// Gives each name in a column of \p columns a series of its own, if the destination of \p mapping has
+/// ImportRules::nameHeaders, and sets TableMapping::hasTrackerPerName. The identity of the profile must be
+/// set.
+///
+/// Returns a question if a column may have such names. \p index is the position of \p table in its file.
+std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table &table, int index,
+                                              const QList<ColumnSummary> &columns,
+                                              const TrackerList &trackers, const ImportOptions &options);
+
+} // namespace daybook

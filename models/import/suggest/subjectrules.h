@@ -1,0 +1,20 @@
+#pragma once
+
+// Applies the ImportRules with which a subject says what its columns mean.
+
+#include "models/import/suggest/tablemapper.h"
+
+namespace daybook {
+
+/// Returns true if a tick in the column \p header clears the check mark \p field of \p tracker, and false if
+/// it sets the mark. Returns no value if the subject does not know the header.
+std::optional<bool> isOppositeCheck(const Tracker &tracker, const TrackerField &field, const QString &header);
+
+/// Gives the ticks in \p column their meaning for the check mark that the column fills, or asks for it.
+std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const ImportTable &table,
+                                             ColumnIndex column, const ColumnSummary &cells);
+
+/// Lets 0 mean "no value" for the destinations with ImportRules::isZeroUnmeasured.
+void skipUnmeasuredValues(TableMapping &mapping);
+
+} // namespace daybook
