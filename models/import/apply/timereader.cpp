@@ -180,7 +180,9 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
             .recordedAt = {clockTime - offset, offset}, .writtenOffset = offset, .hasTimeOfDay = false};
     }
     const QStringView ambiguous = ambiguousZoneName(cell(row, m_zone));
-    const QString rowZone = ambiguous.isEmpty() ? cell(row, m_zone).toString() : QString();
+    QString rowZone = ambiguous.isEmpty() ? cell(row, m_zone).toString() : QString();
+    if (parsed->utcOffset && !zoneNamed(rowZone)) // The zone only selects the offset that is shown.
+        rowZone.clear();
     const QString &writtenZone = m_profile.format.timeZone.isEmpty() ? rowZone : m_profile.format.timeZone;
     if (!zoneNamed(rowZone) || !zoneNamed(writtenZone))
         return {};

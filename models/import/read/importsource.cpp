@@ -92,7 +92,9 @@ ImportQuestion encodingQuestion(QByteArrayView sample)
                         " windows-1252 utf-8 windows-949 windows-1250 windows-1251 shift_jis gb18030")
                  .split(' ');
          const QByteArray &name : names) {
-        const QString text = nonAsciiSample(decodeText(sample, name));
+        // ICU replaces some invalid bytes with the control character SUB.
+        const QString text =
+            nonAsciiSample(decodeText(sample, name).replace(u'\x1A', QChar::ReplacementCharacter));
         if (texts.isEmpty() || !(text.isEmpty() || texts.contains(text) ||
                                  text.count(QChar::ReplacementCharacter) > (name == "utf-8" ? 1 : 0)))
             question.answers.append(

@@ -354,7 +354,7 @@ QString readOdsCell(XmlReader &xml, ReaderEdition &edition)
         } else if (xml.isEndOf(u"p") || xml.isStartOf(u"line-break")) {
             shown += u'\n';
         } else if (xml.isStartOf(u"s") || xml.isStartOf(u"tab")) {
-            shown += u' ';
+            shown += xml.name() == u"s" ? u' ' : u'\t';
         }
         if (xml.name() == u"p" || xml.name() == u"s")
             oneLine += u' ';

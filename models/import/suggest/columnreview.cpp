@@ -37,6 +37,13 @@ bool hasOffsets(const ColumnSummary &column)
            (column.isNumeric() && column.fractions == 0 && column.unit.isEmpty());
 }
 
+/// Returns a greater result for a \p column that describes the rows better.
+std::tuple<qsizetype, qint64> varietyOf(const ColumnSummary &column)
+{
+    constexpr qint64 steps = 10; // The counts come from a sample.
+    return {column.texts.size(), column.filled * steps / std::max<qint64>(column.rowCount, 1)};
+}
+
 /// A letter such as D, K or S can also be an initial, unless the header explains it, as in `S/H`.
 void removeUnexplainedLetters(WordMap &words, const ColumnSummary &column)
 {
@@ -121,7 +128,7 @@ void ColumnReview::omitFurtherNotes(ImportProfile &profile) const
             groups[rule.group] += &rule;
     }
     const auto variety = [this](const ColumnRule *rule) {
-        return std::pair(m_columns[rule->column].texts.size(), m_columns[rule->column].maxLength);
+        return std::pair(varietyOf(m_columns[rule->column]), m_columns[rule->column].maxLength);
     };
     for (QList<ColumnRule *> &notes : groups) {
         notes.removeOne(std::ranges::max(notes, {}, [&](const ColumnRule *rule) {
@@ -224,6 +231,31 @@ std::optional<ImportQuestion> ColumnReview::rivalDateQuestion(const ImportProfil
     for (const int i : std::as_const(candidates))
         question.answers.append({sampleOf(i), roleChange({{{m_index, i}, ColumnRole::Time}})});
     return question;
+}
+
+std::optional<ImportQuestion> ColumnReview::rivalNoteQuestion(const ImportProfile &profile) const
+{
+    const ColumnRule *note = profile.find(ColumnRole::Note);
+    if (!note || std::ranges::count(m_choices, ColumnRole::Note, &ColumnChoice::role) > 0)
+        return {};
+    const auto evidence = [this](int i) {
+        return std::pair(m_columns[i].isNamed({Term::Note}), varietyOf(m_columns[i]));
+    };
+    const ColumnIndex selected{m_index, note->column};
+    ImportQuestion question{ImportQuestion::Topic::Role,
+                            tr("Which column has the text of the entries?"),
+                            {{sampleOf(note->column), roleChange({{selected, ColumnRole::Note}})}}};
+    QMap<ColumnIndex, ColumnRole> all{{selected, ColumnRole::Note}};
+    for (const ColumnRule &rule : profile.columns) {
+        if (!rule.isOmittedNote || evidence(rule.column) != evidence(note->column))
+            continue;
+        question.answers.append(
+            {sampleOf(rule.column),
+             roleChange({{selected, ColumnRole::Ignored}, {{m_index, rule.column}, ColumnRole::Note}})});
+        all.insert({m_index, rule.column}, ColumnRole::Note);
+    }
+    question.answers.append({tr("All of Them"), roleChange(all)});
+    return all.size() > 1 ? std::optional(question) : std::nullopt;
 }
 
 /// Returns true if a row would get another day from \p other than from \p column, or another time of day.

@@ -26,6 +26,8 @@ public:
     /// Asks if another column than that of \p time could date the entries.
     std::optional<ImportQuestion> rivalDateQuestion(const ImportProfile &profile,
                                                     const ColumnRule &time) const;
+    /// Asks if an omitted note suits as well as the selected one. The note is the content of a journal.
+    std::optional<ImportQuestion> rivalNoteQuestion(const ImportProfile &profile) const;
     /// Asks whether the times are in UTC, if they have no offset, but another column has one.
     std::optional<ImportQuestion> offsetQuestion(const ImportProfile &profile) const;
     /// Returns the question for a table in which no column is known to have dates.

@@ -82,10 +82,13 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
             tracker.declaredSubject = u"journal"_s;
     }
     if (!assign(fields, tracker, destination)) {
+        QMap<ColumnIndex, ColumnRole> others;
+        for (const SourceField &source : fields.sliced(1))
+            others.insert(source.column, ColumnRole::Ignored);
         if (fields.size() > maximumTrackerFields)
-            m_report.ask(
-                {ImportQuestion::Topic::ValueColumn,
-                 tr("“%1” has more than %2 values.").arg(destination.name).arg(maximumTrackerFields)});
+            m_report.ask({ImportQuestion::Topic::ValueColumn,
+                          tr("“%1” has more than %2 values.").arg(destination.name).arg(maximumTrackerFields),
+                          {{tr("Import Only “%1”").arg(primary.definition.name), roleChange(others)}}});
         const QString other = trackerNamed(tracker.name, fields).name;
         m_report.ask({ImportQuestion::Topic::Tracker,
                       tr("The fields or units of “%1” do not match the tracker “%2”.")

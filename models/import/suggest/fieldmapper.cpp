@@ -67,6 +67,8 @@ QList<FieldMapper::Source> FieldMapper::sources(bool areSelected) const
                 unit = texts.contains(currency) ? currency
                                                 : std::max_element(texts.cbegin(), texts.cend()).key();
         }
+        if (!currency.isEmpty() && !isUnit(unit)) // askAboutCurrencyName() asks for its meaning.
+            unit.clear();
         found.append(
             {rule, fieldFor(rule, standardUnit(unit), !rule.durationUnit.isEmpty() && unit.isEmpty())});
     }
@@ -93,7 +95,8 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     switch (field.type) {
     case FieldType::CheckMark:
         return unit.isEmpty() && (column.largestPlainNumber <= 1000 || !source.rule.words.isEmpty());
-    case FieldType::Rating: return unit.isEmpty() || scoreMaximum(unit) > 0;
+    case FieldType::Rating:
+        return scoreMaximum(unit) > 0 || (unit.isEmpty() && !column.isMostly(column.negatives));
     case FieldType::Duration:
     case FieldType::Number: break;
     }

@@ -185,6 +185,7 @@ QList<RowFilter> findOtherRows(const Table &table, const QList<ColumnSummary> &c
     QList<RowFilter> filters = isMoney ? findFailedPayments(table, columns) : QList<RowFilter>();
     double subtotal = 0;
     qint64 subtotalRows = 0;
+    std::optional<double> balance; // Known after a row with the opening balance.
     for (qsizetype index = 0; index < table.rowCount() && filters.size() < maxFilters; ++index) {
         const CsvRow row = table.row(index);
         const auto cell = parseQuantity(row.cell(value), profile.format.decimalPoint.value_or(u'.'));
@@ -197,9 +198,18 @@ QList<RowFilter> findOtherRows(const Table &table, const QList<ColumnSummary> &c
                    (isSum && Phrase(text).has(Term::Total)) ||
                    (isMoney && !table.isBetweenDatedRows(index) && Phrase(text).has(Term::CarriedBalance));
         });
-        // In an unknown language, a total is recognized by its value.
+        // In an unknown language, a total and a closing balance are recognized by their value.
+        const bool isLast = index + 1 == table.rowCount();
+        const bool isBalance =
+            number == balance && (isLast || std::ranges::any_of(row.cells, [](QStringView text) {
+                                      return Phrase(text).has(Term::Balance);
+                                  }));
         const bool isTotal = (named != row.cells.end() && std::ranges::any_of(row.cells, isNumberText)) ||
-                             (isUndated && isSum && (subtotalRows > 2 || index + 1 == table.rowCount()));
+                             (isUndated && isSum && (subtotalRows > 2 || isLast)) || isBalance;
+        if (isTotal && isMoney && index == 0)
+            balance = number;
+        else if (balance && !isTotal)
+            *balance += number;
         subtotal = isTotal ? 0 : subtotal + number;
         subtotalRows = isTotal ? 0 : subtotalRows + 1;
         if (!isTotal)

@@ -71,6 +71,44 @@ std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const Import
                             columnChange(column, {.isOpposite = true})}}};
 }
 
+void adoptSignOfSpending(TableMapping &mapping, const QList<ColumnSummary> &columns)
+{
+    ImportProfile &profile = mapping.profile;
+    const auto first = std::ranges::find_if(profile.columns, isValueRole, &ColumnRule::role);
+    if (first == profile.columns.end() || profile.spendingSign != 0 || namesTrackers(columns))
+        return;
+    const Tracker tracker = mapping.trackers.value(first->series).tracker;
+    const ColumnSummary &amounts = columns[first->column];
+    if (tracker.spendingField() && tracker.spendingField()->key == first->key &&
+        amounts.negatives * 2 > amounts.numbers)
+        profile.spendingSign = -1;
+}
+
+std::optional<ImportQuestion> askAboutCurrencyName(const TableMapping &mapping, int table,
+                                                   const QList<ColumnSummary> &columns)
+{
+    const QList<ColumnRule> &rules = mapping.profile.columns;
+    for (const ColumnRule &unit : rules) {
+        const auto &texts = columns[unit.column].texts;
+        if (unit.role != ColumnRole::Unit || texts.size() != 1 || isUnit(texts.firstKey()) ||
+            mapping.choices.value(unit.column).role)
+            continue;
+        for (const ColumnRule &value : rules) {
+            const Tracker tracker = mapping.trackers.value(value.series).tracker;
+            const TrackerField *field = tracker.field(value.key);
+            if (!isValueRole(value.role) || !field || !isCurrency(field->unit) ||
+                !(unit.field.isEmpty() || unit.field == value.field))
+                continue;
+            return ImportQuestion{
+                ImportQuestion::Topic::Unit,
+                TableMapper::tr("Which currency does “%1” stand for?").arg(texts.firstKey()),
+                {{field->unit, roleChange({{{table, unit.column}, ColumnRole::Ignored}})},
+                 {TableMapper::tr("Another One"), roleChange({{{table, unit.column}, ColumnRole::Unit}})}}};
+        }
+    }
+    return {};
+}
+
 void skipUnmeasuredValues(TableMapping &mapping)
 {
     for (ColumnRule &rule : mapping.profile.columns) {

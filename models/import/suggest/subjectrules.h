@@ -14,6 +14,14 @@ std::optional<bool> isOppositeCheck(const Tracker &tracker, const TrackerField &
 std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const ImportTable &table,
                                              ColumnIndex column, const ColumnSummary &cells);
 
+/// Takes the usual sign of the amounts for spending if that is negative, and they fill a field for spending.
+void adoptSignOfSpending(TableMapping &mapping, const QList<ColumnSummary> &columns);
+
+/// Asks whether a word in a column of units, which is no known unit, stands for the currency of the
+/// destination.
+std::optional<ImportQuestion> askAboutCurrencyName(const TableMapping &mapping, int table,
+                                                   const QList<ColumnSummary> &columns);
+
 /// Lets 0 mean "no value" for the destinations with ImportRules::isZeroUnmeasured.
 void skipUnmeasuredValues(TableMapping &mapping);
 

@@ -139,8 +139,10 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
         chooseTracker(series);
     applyCorrections();
     updatePlaceholder();
-    if (m_result.origin == Origin::Suggested)
+    if (m_result.origin == Origin::Suggested) {
         dateByDuration();
+        adoptSignOfSpending(m_result, m_columns);
+    }
 
     described.roles = m_profile.roles(m_columns.size());
     for (const ColumnSummary &column : std::as_const(m_columns))
@@ -449,6 +451,14 @@ void TableMapper::chooseTracker(const QString &series)
                            (m_result.origin == Origin::Confirmed && (isConfirmed || mapped->isChosen));
     if (mapped->tracker.fields.isEmpty() || isApplied)
         return;
+    // The base profile takes no ticks for values in a table with money, such as a log of fill-ups.
+    for (int column = 0;
+         column < m_columns.size() && !traitsOf(mapped->tracker).importRules.checkHeaders.key.isEmpty();
+         ++column) {
+        if (m_result.origin == Origin::Suggested && m_columns[column].hasTicks() &&
+            !m_result.choices.value(column).role)
+            ProfileEditor(m_table, m_columns, m_profile).setRole(column, ColumnRole::Value);
+    }
     m_openFieldKeys[series] = FieldMapper(m_columns, m_profile, series, mapped->tracker).suggest();
     if (declaredTraitsOf(mapped->tracker).importRules.isDatedByEnd)
         dateByWaking();
@@ -721,7 +731,12 @@ void TableMapper::askAboutColumns(const ImportTable &described, const ColumnRevi
         const ColumnRule *time = m_profile.find(ColumnRole::Time);
         if (time && time->group.isEmpty() && !corrected.contains(time->column) && !m_isDatedByWaking)
             ask(review.rivalDateQuestion(m_profile, *time));
-        ask(review.question(m_profile, m_doubts, corrected));
+        const bool isJournal = std::ranges::any_of(m_result.trackers, [](const MappedTracker &mapped) {
+            return traitsOf(mapped.tracker).isMainlyNote;
+        });
+        ask(isJournal ? review.rivalNoteQuestion(m_profile)
+                      : review.question(m_profile, m_doubts, corrected));
+        ask(askAboutCurrencyName(m_result, m_index, m_columns));
     }
     for (int column = 0; column < m_columns.size(); ++column) {
         if (m_result.origin == Origin::Suggested || corrected.contains(column) ||
