@@ -129,9 +129,8 @@ private:
         if (!m_request.profileJson.isEmpty()) {
             TRY_ASSIGN(m_context.givenProfiles, parseProfiles(m_request.profileJson));
         }
-        if (m_request.usesSavedProfiles) {
-            TRY_ASSIGN(m_context.confirmedProfiles, confirmedProfiles(*m_store));
-        }
+        TRY_ASSIGN(m_context.confirmedProfiles, confirmedProfiles(*m_store));
+        m_context.appliesConfirmedProfiles = m_request.usesSavedProfiles;
         const double share = m_request.writeEntries ? analysisShare : 1;
         TRY(readSource(stage(0, share * endOfReading)));
         if (const QList<Table> &tables = m_report.source->tables; tables.size() == 1 &&
@@ -160,6 +159,8 @@ private:
             return std::make_shared<const ImportSource>(std::move(source));
         };
         TRY_ASSIGN(m_report.source, readWith(m_context.givenProfiles.value(0).format));
+        if (!m_request.usesSavedProfiles)
+            return {};
         const auto isConfirmed = [](const ImportSource &source, const ConfirmedProfile &confirmed) {
             return std::ranges::count(source.tables, confirmed.signature, &Table::signature) > 0;
         };

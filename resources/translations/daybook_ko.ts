@@ -702,6 +702,85 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>ColumnReview</name>
+    <message>
+        <source>The column %1 may only number the rows.</source>
+        <translation>%1 열은 행 번호일 뿐일 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The column %1 has codes or initials. Does each need its own tracker?</source>
+        <translation>%1 열에 코드나 이니셜이 있습니다. 각각 별도의 트래커가 필요합니까?</translation>
+    </message>
+    <message>
+        <source>The column %1 can contain times of day or durations.</source>
+        <translation>%1 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>The numbers in the column %1 cannot be read.</source>
+        <translation>%1 열의 숫자를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Several columns have units. Does %1 belong to another amount?</source>
+        <translation>단위가 있는 열이 여러 개입니다. %1 열은 다른 금액의 단위입니까?</translation>
+    </message>
+    <message>
+        <source>Each row has a value in only one of two columns, so %1 may be outgoing or incoming money.</source>
+        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 %1 열은 출금 또는 입금일 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Two values</source>
+        <translation>별개의 두 값</translation>
+    </message>
+    <message>
+        <source>Which column has the amounts?</source>
+        <translation>금액은 어느 열에 있습니까?</translation>
+    </message>
+    <message>
+        <source>Which column has the dates of the entries?</source>
+        <translation>기록의 날짜는 어느 열에 있습니까?</translation>
+    </message>
+    <message>
+        <source>Which column has the text of the entries?</source>
+        <translation>기록의 본문은 어느 열에 있습니까?</translation>
+    </message>
+    <message>
+        <source>All of Them</source>
+        <translation>모두</translation>
+    </message>
+    <message>
+        <source>The column “%1” has offsets from UTC. Are the times in “%2” (%3) in UTC, or as the clock showed them?</source>
+        <translation>“%1” 열에 UTC 오프셋이 있습니다. “%2” 열의 시간(%3)은 UTC입니까, 아니면 현지 시각입니까?</translation>
+    </message>
+    <message>
+        <source>UTC</source>
+        <translation>UTC</translation>
+    </message>
+    <message>
+        <source>As on the Clock</source>
+        <translation>현지 시각</translation>
+    </message>
+    <message>
+        <source>No column has dates in a supported format.</source>
+        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is %3</source>
+        <translation>%1: %2 = %3</translation>
+    </message>
+    <message>
+        <source>Dates may be written as plain numbers. Which column has them?</source>
+        <translation>날짜가 숫자로만 적혀 있을 수 있습니다. 날짜는 어느 열에 있습니까?</translation>
+    </message>
+    <message>
+        <source>“%1” (%2)</source>
+        <translation>“%1”(%2)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>DateTimeFormat</name>
     <message>
         <source>Today</source>
@@ -745,14 +824,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Import Without Unit</source>
         <translation>단위 없이 가져오기</translation>
-    </message>
-    <message>
-        <source>The file names no currency. Enter one as the unit of the amounts.</source>
-        <translation>파일에 통화가 지정되어 있지 않습니다. 금액의 단위로 통화를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>The file names no currency, so %1 is assumed. If that is wrong, enter the unit of the amounts.</source>
-        <translation>파일에 통화가 지정되어 있지 않아 %1(으)로 간주합니다. 맞지 않으면 금액의 단위를 입력하세요.</translation>
     </message>
     <message>
         <source>Which unit does “%1” stand for?</source>
@@ -801,6 +872,34 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Give “%1” Its Own Tracker</source>
         <translation>“%1”에 별도 트래커 사용</translation>
+    </message>
+    <message>
+        <source>Import Only “%1”</source>
+        <translation>“%1”만 가져오기</translation>
+    </message>
+    <message>
+        <source>The file names no currency. Which one do its amounts have?</source>
+        <translation>파일에 통화가 지정되어 있지 않습니다. 금액의 통화는 무엇입니까?</translation>
+    </message>
+    <message>
+        <source>No Currency</source>
+        <translation>통화 없음</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” (%2) could be the readings of a meter. What are they?</source>
+        <translation>“%1” 열의 숫자(%2)는 계량기 검침값일 수 있습니다. 어떤 값입니까?</translation>
+    </message>
+    <message>
+        <source>Meter Readings</source>
+        <translation>계량기 검침값</translation>
+    </message>
+    <message>
+        <source>Amounts That Add Up</source>
+        <translation>합산되는 양</translation>
+    </message>
+    <message>
+        <source>Measurements</source>
+        <translation>측정값</translation>
     </message>
 </context>
 <context>
@@ -2776,6 +2875,53 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>ImportLimits</name>
+    <message>
+        <source>The file is larger than %L1 MB. Split it into smaller files.</source>
+        <translation>파일이 %L1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The contents of the file expand to more than %L1 MB. Split it into smaller files.</source>
+        <translation>압축을 푼 파일의 내용이 %L1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The file has more than %L1 rows. Split it into smaller files.</source>
+        <translation>파일의 행이 %L1개를 넘습니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The file has more than %L1 columns. Remove the columns that you do not need.</source>
+        <translation>파일의 열이 %L1개를 넘습니다. 필요 없는 열을 제거하세요.</translation>
+    </message>
+    <message>
+        <source>The file has more than %L1 cells. Split it into smaller files.</source>
+        <translation>파일의 셀이 %L1개를 넘습니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The workbook has more than %L1 sheets. Split it into smaller files.</source>
+        <translation>통합 문서의 시트가 %L1개를 넘습니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The file has more than %L1 tables. Split it into smaller files.</source>
+        <translation>파일의 표가 %L1개를 넘습니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>The archive has more than %L1 members. Extract it, and import the files that you need.</source>
+        <translation>압축 파일에 든 파일이 %L1개를 넘습니다. 압축을 풀고 필요한 파일을 가져오세요.</translation>
+    </message>
+    <message>
+        <source>The data is nested more than %L1 levels deep. Export the file again.</source>
+        <translation>데이터가 %L1단계보다 깊게 중첩되어 있습니다. 파일을 다시 내보내세요.</translation>
+    </message>
+    <message>
+        <source>An XML element has more than %L1 attributes. Export the file again.</source>
+        <translation>XML 요소의 속성이 %L1개를 넘습니다. 파일을 다시 내보내세요.</translation>
+    </message>
+    <message>
+        <source>An XML tag or text is larger than %L1 MB. Export the file again.</source>
+        <translation>XML 태그나 텍스트가 %L1MB보다 큽니다. 파일을 다시 내보내세요.</translation>
+    </message>
+</context>
+<context>
     <name>ImportPlan</name>
     <message>
         <source>%1 used</source>
@@ -2861,14 +3007,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>운동, 수면 단계 등 숫자가 없는 레코드는 가져오지 않습니다. 제외된 레코드: %L1개.</translation>
     </message>
     <message>
-        <source>binary data</source>
-        <translation>이진 데이터</translation>
-    </message>
-    <message>
-        <source>The file is larger than %1 MB. Split it into smaller files.</source>
-        <translation>파일이 %1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
-    </message>
-    <message>
         <source>Daybook cannot import this format (%1). Export or save the data as a CSV, XLSX or ODS file without a password, and import that file.</source>
         <translation>Daybook은 이 형식(%1)을 가져올 수 없습니다. 데이터를 암호 없는 CSV, XLSX 또는 ODS 파일로 저장한 다음 그 파일을 가져오세요.</translation>
     </message>
@@ -2879,18 +3017,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>These files in the archive have no table and are skipped: %1.</source>
         <translation>압축 파일 안의 다음 파일에는 표가 없어 건너뜁니다: %1.</translation>
-    </message>
-    <message>
-        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
-        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
-    </message>
-    <message>
-        <source>The encoding of the file is uncertain. With %1, the text reads “%2”.</source>
-        <translation>파일의 인코딩이 확실하지 않습니다. %1 인코딩으로 읽은 텍스트: “%2”.</translation>
-    </message>
-    <message>
-        <source>Use This Encoding</source>
-        <translation>이 인코딩 사용</translation>
     </message>
     <message>
         <source>Some characters are invalid in the encoding %1 and are replaced.</source>
@@ -2909,16 +3035,24 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>거래 내역이 불완전합니다. 다시 내려받으세요.</translation>
     </message>
     <message>
-        <source>The elements are nested too deeply.</source>
-        <translation>요소가 너무 깊게 중첩되어 있습니다.</translation>
-    </message>
-    <message>
-        <source>The workbook is too large. Split it into smaller files.</source>
-        <translation>통합 문서가 너무 큽니다. 더 작은 파일로 나누세요.</translation>
-    </message>
-    <message>
         <source>A measurement that several sources have saved is imported once. Copies left out: %L1.</source>
         <translation>여러 소스가 저장한 같은 측정값은 한 번만 가져옵니다. 제외한 사본: %L1개.</translation>
+    </message>
+    <message>
+        <source>binary data, or UTF-16 without a byte order mark</source>
+        <translation>이진 데이터 또는 바이트 순서 표시가 없는 UTF-16</translation>
+    </message>
+    <message>
+        <source>The file is not in UTF-8, and does not name its encoding. Which text is right?</source>
+        <translation>파일이 UTF-8이 아니며 인코딩도 지정되어 있지 않습니다. 어느 텍스트가 올바릅니까?</translation>
+    </message>
+    <message>
+        <source>A quoted text in line %1 continues on lines that look like rows. If they are rows, remove its quotation marks.</source>
+        <translation>%1행의 따옴표로 묶인 텍스트가 행처럼 보이는 줄로 이어집니다. 그 줄이 행이라면 따옴표를 제거하세요.</translation>
+    </message>
+    <message>
+        <source>The sheet “%1” has no data of its own, so the workbook is damaged. Save it again.</source>
+        <translation>“%1” 시트에 고유한 데이터가 없으므로 통합 문서가 손상되었습니다. 다시 저장하세요.</translation>
     </message>
 </context>
 <context>
@@ -4540,10 +4674,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>짝이 없는 따옴표는 텍스트로 읽습니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
     </message>
     <message>
-        <source>CST, CDT and IST name several time zones and are ignored. Set the time zone if the times are not local.</source>
-        <translation>CST, CDT, IST는 여러 시간대를 뜻하므로 무시됩니다. 현지 시간이 아니라면 시간대를 설정하세요.</translation>
-    </message>
-    <message>
         <source>Times in UTC are converted to local time.</source>
         <translation>UTC 시간은 현지 시간으로 변환됩니다.</translation>
     </message>
@@ -4602,6 +4732,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Subtract “%1”</source>
         <translation>“%1” 빼기</translation>
+    </message>
+    <message>
+        <source>Which time zone does “%1” stand for?</source>
+        <translation>“%1”은(는) 어느 시간대입니까?</translation>
     </message>
 </context>
 <context>
@@ -4871,33 +5005,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
-    <name>RoleDetector</name>
-    <message>
-        <source>The column “%1” can contain times of day or durations.</source>
-        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
-    </message>
-    <message>
-        <source>The numbers in the column “%1” cannot be read.</source>
-        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
-        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Several columns have units. Does “%1” belong to another amount?</source>
-        <translation>단위가 있는 열이 여러 개입니다. “%1”은(는) 다른 금액의 단위입니까?</translation>
-    </message>
-    <message>
-        <source>Two values</source>
-        <translation>별개의 두 값</translation>
-    </message>
-    <message>
-        <source>Which column has the amounts?</source>
-        <translation>금액은 어느 열에 있습니까?</translation>
-    </message>
-</context>
-<context>
     <name>RoleTitles</name>
     <message>
         <source>Do not import</source>
@@ -5056,7 +5163,7 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
     <message>
         <source>Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. Does the file use another scale?</source>
-        <translation>%1번째 줄의 평점은 %2이지만 “%3”의 척도는 1부터 %4까지의 정수입니다. 파일이 다른 척도를 사용합니까?</translation>
+        <translation>%1행의 평점은 %2이지만 “%3”의 척도는 1부터 %4까지의 정수입니다. 파일이 다른 척도를 사용합니까?</translation>
     </message>
     <message>
         <source>Skip Ratings Outside the Scale</source>
@@ -5089,6 +5196,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Row %1 has an entry already, which stays as it is.</source>
         <translation>%1번 행은 이미 기록이 있으며 그대로 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 withdraws the payment “%2”.</source>
+        <translation>%1행은 “%2” 결제를 취소합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 replaces the payment “%2”.</source>
+        <translation>%1행은 “%2” 결제를 대체합니다.</translation>
     </message>
 </context>
 <context>
@@ -5730,10 +5845,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>“%1”에 맞는 트래커가 여러 개입니다.</translation>
     </message>
     <message>
-        <source>No column has dates in a supported format.</source>
-        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
-    </message>
-    <message>
         <source>No column with values was found.</source>
         <translation>값이 있는 열을 찾지 못했습니다.</translation>
     </message>
@@ -5748,10 +5859,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>A row without a date gets the date of the row above.</source>
         <translation>날짜가 없는 행에는 윗행의 날짜를 적용합니다.</translation>
-    </message>
-    <message>
-        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
-        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
     </message>
     <message>
         <source>Duration</source>
@@ -5788,6 +5895,22 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Keep as Notes</source>
         <translation>메모로 유지</translation>
+    </message>
+    <message>
+        <source>What does a yes in the column “%1” (%2) mean?</source>
+        <translation>“%1” 열(%2)에서 ‘예’는 무엇을 뜻합니까?</translation>
+    </message>
+    <message>
+        <source>The Opposite of “%1”</source>
+        <translation>“%1”의 반대</translation>
+    </message>
+    <message>
+        <source>Which currency does “%1” stand for?</source>
+        <translation>“%1”은(는) 어느 통화입니까?</translation>
+    </message>
+    <message>
+        <source>Another One</source>
+        <translation>다른 통화</translation>
     </message>
 </context>
 <context>
@@ -9474,10 +9597,6 @@ Write above and press Ctrl+Enter.</source>
         <translation>위의 트래커, 단위, 결과를 확인하세요.</translation>
     </message>
     <message>
-        <source>Confirm it, or choose another one under Advanced.</source>
-        <translation>인코딩을 확인하거나 고급에서 다른 인코딩을 선택하세요.</translation>
-    </message>
-    <message>
         <source>Choose the role of each column above its name.</source>
         <translation>각 열의 이름 위에서 역할을 선택하세요.</translation>
     </message>
@@ -9520,6 +9639,14 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Uncheck the rows that are no transfers.</source>
         <translation>이체가 아닌 행은 선택을 해제하세요.</translation>
+    </message>
+    <message>
+        <source>Further encodings are under Advanced.</source>
+        <translation>다른 인코딩은 고급에 있습니다.</translation>
+    </message>
+    <message>
+        <source>Enter any other as the unit in the list of fields.</source>
+        <translation>다른 통화는 필드 목록에 단위로 입력하세요.</translation>
     </message>
 </context>
 <context>

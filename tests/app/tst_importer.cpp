@@ -130,7 +130,11 @@ private:
                                   const Progress &progress = {})
     {
         return importFile(folder.database(accountOf(folder)),
-                          {.path = file, .writeEntries = writes, .isAccepted = true, .collectsChanges = true},
+                          {.path = file,
+                           .options = {.currency = QString()},
+                           .writeEntries = writes,
+                           .isAccepted = true,
+                           .collectsChanges = true},
                           progress);
     }
     static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
@@ -333,7 +337,7 @@ void TestImporter::importsLabel_data()
     const QByteArray json = '[' + jsonEntryStart();
     row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
     row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
-    row("unnamed column", "2026-04-03,1,a,b,c\n", "a · b · c", "");
+    row("unnamed column", "2026-04-03,1,a,b,c\n", "a", "");
     row("long text becomes the note", "Date,Amount,Label\n2026-04-03,1," + longText, longText.constData(),
         "");
     row("nested JSON member", json + R"("fields":{"label":"a"}}])", "", "a");
@@ -754,10 +758,10 @@ void TestImporter::partThenWholeEqualsWhole()
     };
     QVERIFY(storedFields(paths()).isEmpty());
     ImportReport whole = run("whole", sample);
-    while (whole.question) { // Each sample needs at most the currency for its symbol, or its column of fees.
+    using enum ImportQuestion::Topic;
+    while (whole.question) { // The first answer to these questions is right for each sample.
         const ImportQuestion &question = *whole.question;
-        QVERIFY2(question.topic == ImportQuestion::Topic::Unit ||
-                     question.topic == ImportQuestion::Topic::Balance,
+        QVERIFY2(QList({Unit, Balance, Currency, Encoding, Kind}).contains(question.topic),
                  qPrintable(question.text));
         request.options.apply(question.answers.first().change);
         whole = run("whole", sample);
@@ -918,7 +922,8 @@ void TestImporter::cliImportsAndExports()
     const QString folder = m_folder->path();
     const auto import = [&](const QStringList &options) {
         return installation.runCli(QStringList{QStringLiteral("import"), path("file.csv"),
-                                               QStringLiteral("--json"), QStringLiteral("--accept")} +
+                                               QStringLiteral("--json"), QStringLiteral("--accept"),
+                                               u"--set=currency=none"_s} +
                                    options);
     };
     write("Date;Amount\n03/04/2026;45,85\n04/05/2026;x\n");

@@ -32,6 +32,7 @@ constexpr SubjectStep subjectSteps[] = {
     {nullptr, "tracker advance Power 95 --year-start 2020-03-01"},
     {"a meter's advance and forecast", "stats Power"},
     {"readings with their consumption", "list Power"},
+    {"import of a column for every 125 entries", "import @/wide.csv --accept"},
 };
 
 /// Returns a statement of the last five years. Every 13th row is a cash withdrawal.
@@ -62,13 +63,28 @@ QByteArray meterCsv(qint64 rowCount)
     return csv;
 }
 
+/// Returns four weeks of a table with \p columnCount columns of numbers.
+QByteArray wideCsv(qint64 columnCount)
+{
+    QByteArray csv = "Date";
+    for (qint64 column = 0; column < columnCount; ++column)
+        csv += ",Level " + QByteArray::number(column);
+    for (int day = 1; day <= 28; ++day) {
+        csv += '\n' + QDate(2026, 2, day).toString(Qt::ISODate).toLatin1();
+        for (qint64 column = 0; column < columnCount; ++column)
+            csv += ',' + QByteArray::number(1 + (day * (column + 37) + column) % 7 + day % 2 * 10);
+    }
+    return csv;
+}
+
 using SubjectMeasurements = QMap<QString, RunMeasurements>; ///< by the name of the step
 
 Result<void> runSubjectSteps(const QDir &parent, qint64 size, SubjectMeasurements &results)
 {
     const QTemporaryDir folder(parent.absoluteFilePath(u"subjects-XXXXXX"_s));
     if (!folder.isValid() || !overwriteFile(folder.filePath(u"bank.csv"_s), bankCsv(size)) ||
-        !overwriteFile(folder.filePath(u"meter.csv"_s), meterCsv(size)))
+        !overwriteFile(folder.filePath(u"meter.csv"_s), meterCsv(size)) ||
+        !overwriteFile(folder.filePath(u"wide.csv"_s), wideCsv(std::clamp<qint64>(size / 125, 1, 999))))
         return Error{ErrorKind::Internal, u"cannot write to %1"_s.arg(parent.path())};
     const QString data = folder.filePath(u"data"_s);
     const auto run = [&](const QString &arguments, RunMeasurements &runs) {

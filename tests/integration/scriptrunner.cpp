@@ -111,7 +111,8 @@ QStringList ScriptRunner::expandArguments(const Installation &installation, cons
     return arguments.replaceInStrings(u"NEWEST"_s, m_newestEntryId)
         .replaceInStrings(u"SAME"_s, m_newestEntryId)
         .replaceInStrings(u"FOLDER"_s, m_system.path({}))
-        .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/import/samples"));
+        .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/import/samples"))
+        .replaceInStrings(u"CASES"_s, QFINDTESTDATA("../compatibility/version3/import/samples"));
 }
 
 bool ScriptRunner::postReading(const QString &trackerName, const QString &number)

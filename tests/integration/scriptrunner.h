@@ -22,9 +22,9 @@ namespace daybook {
 /// | `lose the server` | Creates the account again in a new database, and signs in both devices. |
 /// | `lose all data` | Also removes the data folders of both devices. |
 ///
-/// In a command, SAMPLES is the folder of the import samples. NEWEST is the id of the newest entry, and SAME
-/// repeats that id. `Weight#1` is the id of the oldest tracker with that name, and `@Rent` that of the
-/// newest entry with that word.
+/// In a command, SAMPLES and CASES are the two folders of import samples. NEWEST is the id of the newest
+/// entry, and SAME repeats that id. `Weight#1` is the id of the oldest tracker with that name, and `@Rent`
+/// that of the newest entry with that word.
 class ScriptRunner
 {
 public:

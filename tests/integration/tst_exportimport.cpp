@@ -74,7 +74,11 @@ private Q_SLOTS:
         const QByteArray file =
             "Date,Payee,Amount\n2026-02-14,Bakery,-4.20\n2026-02-14,Bakery,-4.20\n2026-02-16,Cinema,-11\n";
         const auto import = [&file](const Installation &device, const QStringList &options = {}) {
-            return device.runCli(QStringList{u"import"_s, u"-"_s, u"--json"_s, u"--accept"_s} + options, file)
+            return device
+                .runCli(
+                    QStringList{u"import"_s, u"-"_s, u"--json"_s, u"--accept"_s, u"--set=currency=none"_s} +
+                        options,
+                    file)
                 .json()["added"_L1]
                 .toInt(-1);
         };

@@ -321,11 +321,11 @@ private Q_SLOTS:
             A: import SAMPLES/neck.csv --tracker Neck --accept => added: 3,
             A: import SAMPLES/neck.csv --tracker Neck --undo => Deleted 3 entries
             A: list --plain => ^\S+ 2026-02-28 39 \S+ Calf \S+ 2026-02-21 37.5 \S+ Calf \S+ 2026-02-14 38 \S+ Calf$
-            A: import SAMPLES/again-first.csv --accept
+            A: import SAMPLES/again-first.csv --accept --set currency=EUR
             A: import SAMPLES/again-longer.csv --accept => added: 1,
             A: import SAMPLES/again-longer.csv --undo => Deleted 1 entry
             A: import SAMPLES/again-longer.csv => added: 1,
-            A exits 2: import SAMPLES/again-first.csv --tracker Other --accept => already has many)");
+            A exits 2: import SAMPLES/again-first.csv --tracker Other --accept --set currency=EUR => already has many)");
         row("longer exports", R"(
             A: import SAMPLES/sleep-first.csv --accept
             A: import SAMPLES/sleep-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
@@ -375,7 +375,7 @@ private Q_SLOTS:
             A: tracker add Expenses --template money
             A: import FOLDER/bank.csv --tracker Expenses --accept
             A: list --plain => 2026-02-14 5.00
-            B: import FOLDER/bank.csv --tracker Bank --accept
+            B: import FOLDER/bank.csv --tracker Bank --accept --set currency=USD
             B exits 2: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --set signs=reverse
             B: import FOLDER/card.csv --tracker Bank --accept --set signs=reverse
             B: list --plain => 2026-02-15 -7 )");
@@ -395,18 +395,18 @@ private Q_SLOTS:
         row("a corrected payment among others", R"(
             file 1.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-80|2026-03-02,Kiosk,-1
             file 2.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-800|2026-03-02,Pharmacy,-17
-            A: import FOLDER/1.csv --accept
+            A: import FOLDER/1.csv --accept --set currency=EUR
             A exits 2: import FOLDER/2.csv => Rent.*resemble an existing entry: 1\.
             A: import FOLDER/2.csv --similar update => added: 1, changed: 1, duplicates: 1,)");
         row("one header for two banks or accounts", R"(
             file 1.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-01;Fee;-5
             file 2.csv: Account;DE22 2222||Date;Payee;Amount|2026-03-01;Fee;-5
             file 3.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-02;Tea;2|2026-03-03;Bus;3|2026-03-04;Cake;4
-            A: import FOLDER/1.csv --accept
+            A: import FOLDER/1.csv --accept --set currency=EUR
             A exits 2: import FOLDER/2.csv => resemble
             A exits 2: import FOLDER/3.csv => Add --set signs=reverse)");
         row("each sheet keeps its profile", R"x(
-            A: import SAMPLES/sheets-with-one-header.ods --set scale=2.2=10 --accept => added: 4,
+            A: import SAMPLES/sheets-with-one-header.ods --set scale=2.2=10 --accept --set currency=EUR => added: 4,
             A: import SAMPLES/sheets-with-one-header.ods => added: 0, changed: 0, duplicates: 4,
             A: list "Weight (Dog)" --plain => ^\S+ 2026-02-14 45 )x");
         row("a spreadsheet export has replaced meters and other zones", R"(
@@ -441,7 +441,7 @@ private Q_SLOTS:
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
             A: tracker add Cash --template money
             A: add Cash 3 --at 2026-01-03
-            A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900,00 € in total
+            A: import FOLDER/1.csv --accept --set currency=EUR => added: 3, changed: 0, duplicates: 1,.*900,00 € in total
             A: list Bank --plain => 2026-01-02 -2 .* 2026-01-01 -1 )");
         row("a spreadsheet export has entries without values", R"(
             A: tracker add Weight --template weight
@@ -469,7 +469,7 @@ private Q_SLOTS:
             file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5
             file 3.csv: Date,Payee,Amount|2026-02-14,Tea,-5
-            A: import FOLDER/1.csv --accept => added: 2,
+            A: import FOLDER/1.csv --accept --set currency=EUR => added: 2,
             A exits 2: import FOLDER/2.csv --accept => resemble
             A exits 2: import FOLDER/3.csv --accept => resemble)");
         row("a source id identifies a corrected row", R"(

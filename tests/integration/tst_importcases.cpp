@@ -107,10 +107,10 @@ private Q_SLOTS:
         row("the number of the card is no amount", R"x(
             file 1.csv: 2026-01-17,DEBIT,4711,Phone,30.00|2026-01-18,DEBIT,4711,Parking,4.60|2026-01-19,CREDIT,4712,Shoes returned,-20.00
             file 2.csv: 2026-01-17,DEBIT,4711,Phone,30|2026-01-18,DEBIT,4711,Parking,4|2026-01-19,CREDIT,4712,Shoes returned,20
-            A: import FOLDER/1.csv --template money --accept --set signs=keep --set received=refund
+            A: import FOLDER/1.csv --template money --accept --set signs=keep --set received=refund --set currency=EUR
             A: stats Money --json => "spending": 14.6,
             B exits 2: import FOLDER/2.csv --template money --accept => Which column has the amounts.*--role 3=ignore,5=value
-            B: import FOLDER/2.csv --template money --accept --role 3=ignore,5=value --set received=refund
+            B: import FOLDER/2.csv --template money --accept --role 3=ignore,5=value --set received=refund --set currency=USD
             B: stats Money --json => "spending": 14,)x");
         row("a habit can be named like money", R"x(
             file 1.csv: Date,Check Balance,Pay Bills,Savings Balance,Trees|2026-02-03,Yes,No,100.50,3|2026-02-04,Yes,Yes,90.10,7
@@ -159,7 +159,7 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 --set kind=2=amount => ^(?!.*new field).*127,75 . spent
             A: stats Fuel => Economy.* 6.50? 7(.00)? )x");
         row("shipped profiles fill the car", R"x(
-            A: import SAMPLES/fuel-fuelio.csv --template car --accept => Odometer .* 1.190 km used Fuel .* 110,27 L in total Cost .*193,38 . spent
+            A: import SAMPLES/fuel-fuelio.csv --template car --accept --set currency=EUR => Odometer .* 1.190 km used Fuel .* 110,27 L in total Cost .*193,38 . spent
             A: tracker list => ^(?!.*Volume)
             B: tracker add Car --template car
             B exits 2: import SAMPLES/fuel-fuelly.csv --tracker Car --accept => Add --unit '6=US gal'
@@ -171,7 +171,7 @@ private Q_SLOTS:
             B: import SAMPLES/habits-named-no.csv => added: 0, changed: 0, duplicates: 9,)x");
         row("the credits are income", R"x(
             file 1.csv: Date,Debit,Credit,Text|2026-02-03,12,,Lunch|2026-02-04,,100,Wages
-            B: import FOLDER/1.csv --template money --accept --field Income=3
+            B: import FOLDER/1.csv --template money --accept --field Income=3 --set currency=USD
             B: stats Money --json => "income": 100,.*"spending": 12,)x");
         row("a column leaves the unit of its former field", R"x(
             file 1.csv: Date,Sys,Dia,Pulse|2026-02-01,120,80,60
@@ -210,24 +210,24 @@ private Q_SLOTS:
             file 1.csv: Posted,Bought,Payee,Amount|2026-01-27,2026-01-26,Florist,-18.00|2026-01-29,2026-01-27,Garage,-64.30
             file 2.csv: Posted,Bought,Payee,Amount|2026-01-29,2026-01-27,Garage,-64.30|,2026-02-13,Optician,-91.45
             file 3.csv: Posted,Bought,Payee,Amount|2026-02-16,2026-02-13,Optician,-91.45
-            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv --accept --role 1=time --set currency=USD
             B exits 4: import FOLDER/2.csv --accept => added: 0, changed: 0, duplicates: 1, invalid: 1
             B: import FOLDER/3.csv => added: 1,
             B: stats Amount --json => "total": -173.75)x");
         row("the date order belongs to one destination", R"x(
             file 1.csv: Date,Description,Amount|02/16/2026,Diner,-14.25
             file 2.csv: Date,Description,Amount|03/04/2026,Chemist,-12.90|05/04/2026,Coach,-21.75
-            B: import FOLDER/1.csv --tracker Home --accept
+            B: import FOLDER/1.csv --tracker Home --accept --set currency=USD
             B exits 2: import FOLDER/2.csv --tracker Abroad --accept => ambiguous
-            B: import FOLDER/2.csv --tracker Abroad --accept --dates day-first => from 2026-04-03 to 2026-04-05)x");
+            B: import FOLDER/2.csv --tracker Abroad --accept --dates day-first --set currency=USD => from 2026-04-03 to 2026-04-05)x");
         row("a correction changes one column", R"x(
             file 1.csv: 02/14/2026,Bookshop,17.40,,2482.60|02/15/2026,Pharmacy,8.15,,2474.45|02/16/2026,Garden center,52.00,,2422.45
-            B: import FOLDER/1.csv --role 3=debit --accept => added: 3, changed: 0, duplicates: 0, invalid: 0.*77.55 spent, \$0.00 received)x");
+            B: import FOLDER/1.csv --role 3=debit --accept --set currency=USD => added: 3, changed: 0, duplicates: 0, invalid: 0.*77.55 spent, \$0.00 received)x");
         row("a fee in its own column", R"x(
             file 1.csv: Date,Text,Amount,Fee,Balance|2026-02-13,Top-up,500.00,0.00,500.00|2026-02-15,Transfer,-200.00,1.50,298.50|2026-02-16,Paper,-8.50,,290.00
             file 2.csv: Date,Text,Amount,Fee,Balance|2026-02-16,Paper,-8.50,,290.00|2026-02-17,Transfer,-50.00,2.00,238.00
             A exits 2: import SAMPLES/bank-fee-column.csv --accept => Add --role 4=credit,5=debit
-            A: import SAMPLES/bank-fee-column.csv --accept --role 4=credit,5=debit => added: 4,.*invalid: 0.*330,00 . spent, 500,00 . received
+            A: import SAMPLES/bank-fee-column.csv --accept --role 4=credit,5=debit --set currency=EUR => added: 4,.*invalid: 0.*330,00 . spent, 500,00 . received
             B: tracker add Home --template money
             B exits 2: import FOLDER/1.csv --tracker Home --accept => Add --role 3=credit,4=debit
             B: import FOLDER/1.csv --tracker Home --accept --role 3=credit,4=debit --set received=income => added: 3,
@@ -236,7 +236,7 @@ private Q_SLOTS:
         row("a column that gets numbers is a question", R"x(
             file 1.csv: Date,Text,Amount,Fee|2026-02-13,Grocer,-26.80,
             file 2.csv: Date,Text,Amount,Fee|2026-02-14,Transfer,-200,-1.50
-            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv --accept --set currency=USD
             B exits 2: import FOLDER/2.csv --accept => does not describe the numbers in the column .Fee.)x");
         row("more credits than payments", R"x(
             file 1.csv: Date,Text,Amount|2026-02-01,Rent,-900|2026-02-03,Grocer,-40|2026-02-10,Salary,2500
@@ -267,7 +267,7 @@ private Q_SLOTS:
             file 1.csv: Date,Payee,Amount|2026-02-13,Grocer,-26.80
             file 2.csv: Date,Payee,Amount,Currency|2026-02-16,Cable car,-31.40,CHF
             file 3.csv: Date,Payee,Amount,Currency|2026-02-17,Ferry,-145.00,SEK
-            A: import FOLDER/1.csv --accept => EUR is assumed
+            A: import FOLDER/1.csv --accept --set currency=EUR => amount, EUR
             A: import FOLDER/2.csv --accept => new tracker 'Amount \(CHF\)'
             A: import FOLDER/3.csv --accept => new tracker 'Amount \(SEK\)'
             A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 1,
@@ -307,7 +307,7 @@ private Q_SLOTS:
         row("the bank moves a booking", R"x(
             file 1.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-05,Cinema,-30
             file 2.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-07,Cinema,-30|2026-02-08,Kiosk,-1
-            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv --accept --set currency=USD
             B exits 2: import FOLDER/2.csv => recorded or due already: 1
             B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 1, duplicates: 1,
             B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
@@ -331,27 +331,27 @@ private Q_SLOTS:
         row("a statement, and then the spreadsheet with the labels", R"x(
             file 1.csv: Booked,Text,Amount|2026-02-06,HARDWARE 0417,-43.17|2026-02-10,BAKERY,-3.20|2026-02-17,PIZZERIA ROMA,-25.00
             file own.csv: Date,What,Category,Cost|2026-02-03,Paint,House,-43.17|2026-02-09,Bread,Food,-3.20|2026-02-14,Pizza,Food,-25
-            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/1.csv --template money --accept --set currency=USD
             B: import FOLDER/own.csv --tracker Money --accept --pairs confirm => added: 0, changed: 3,
             B: stats Money => Food 2 28.20 )x");
         row("the next statement and another account repeat no payment", R"x(
             file 1.csv: Date,Text,Amount|2026-01-27,CAFE 0127,-3|2026-01-29,CAFE 0129,-3|2026-02-01,CAFE 0201,-3
             file 2.csv: Date,Text,Amount|2026-02-01,KIOSK,-2|2026-02-02,CAFE 0202,-3|2026-02-03,CAFE 0203,-3|2026-02-09,RENT,-900
             file card.csv: Day,Shop,Amount|2026-01-26,Books,-14|2026-01-30,Bus,-3|2026-02-04,Fuel,-50|2026-02-12,Shoes,-70
-            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/1.csv --template money --accept --set currency=USD
             B: import FOLDER/2.csv => added: 4, changed: 0,
             B: import FOLDER/card.csv --tracker Money --accept => added: 4, changed: 0,)x");
         row("a spreadsheet lacks a coffee at the end of a statement", R"x(
             file own.csv: Date,What,Cost|2026-01-20,Paint,-40|2026-01-30,Bakery,-7|2026-02-10,Fuel,-50
             file 1.csv: Booked,Text,Amount|2026-01-10,BUS,-2|2026-01-22,HARDWARE,-40|2026-01-30,CAFE 0130,-3
             file 2.csv: Booked,Text,Amount|2026-02-02,CAFE 0202,-3|2026-02-02,BAKERY 0202,-7|2026-02-12,STATION,-50
-            B: import FOLDER/own.csv --template money --accept
+            B: import FOLDER/own.csv --template money --accept --set currency=USD
             B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
             B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 2,)x");
         row("a spreadsheet and a statement share few payments and no day", R"x(
             file own.csv: Date,What,Cost|2026-02-01,Market,-8|2026-02-02,Gift,-20|2026-02-03,Paint,-43.17
             file 1.csv: Booked,Text,Amount|2026-02-05,FUEL,-20|2026-02-06,HARDWARE,-43.17|2026-02-09,RENT,-900
-            B: import FOLDER/own.csv --template money --accept
+            B: import FOLDER/own.csv --template money --accept --set currency=USD
             B exits 2: import FOLDER/1.csv --tracker Money --accept => recorded or due already: 1\.
             B: import FOLDER/1.csv --tracker Money --accept --pairs confirm => added: 2, changed: 1,
             B: tracker add Home --template money
@@ -363,7 +363,7 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount|2026-02-02,CAFE,-3|2026-02-03,FUEL,-51|2026-02-04,CAFE,-3|2026-02-05,BOOKS,-14|2026-02-06,CAFE,-3|2026-02-08,CAFE,-3
             file 2.csv: Day,Shop,Amount|2026-02-01,Bus,-2|2026-02-03,CAFE,-3|2026-02-05,CAFE,-3|2026-02-07,CAFE,-3|2026-02-09,Shoes,-70
             file 3.csv: Day,Shop,Amount|2026-02-01,Bus,-2|2026-02-03,CAFE,-3|2026-02-05,CAFE,-3|2026-02-07,CAFE,-3|2026-02-09,Shoes,-70|2026-02-10,CAFE,-3|2026-02-11,Bus,-2|2026-02-12,Lunch,-9
-            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/1.csv --template money --accept --set currency=USD
             B: import FOLDER/2.csv --tracker Money --accept => added: 5, changed: 0,
             B: import FOLDER/3.csv => added: 3, changed: 0,)x");
         row("a payment is typed after its booking", R"x(
@@ -378,7 +378,7 @@ private Q_SLOTS:
             B: add Home 43.17 --at 2026-02-03
             B: add Home 25 --at 2026-02-07
             B: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 2,
-            B exits 2: import FOLDER/2.csv --tracker Card --accept => .Home. already has .*Nothing was imported)x");
+            B exits 2: import FOLDER/2.csv --tracker Card --accept --set currency=USD => .Home. already has .*Nothing was imported)x");
         row("a weight is typed some minutes after the scale has stored it", R"x(
             file 1.csv: Date,Weight (kg)|2026-02-14 07:02,80.2|2026-02-14 19:00,80.2|2026-02-15 07:01,80.4
             A: tracker add Weight --template weight
@@ -395,15 +395,16 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --tracker Sleep --accept --similar update => added: 2, changed: 1,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
             B: stats Sleep => overall 2 8:02 8:00 8:03 )x");
-        row("two devices assume different currencies", R"x(
+        row("two devices choose different currencies", R"x(
             sign in B
-            AB: import SAMPLES/again-first.csv --accept
+            A: import SAMPLES/again-first.csv --accept --set currency=EUR
+            B: import SAMPLES/again-first.csv --accept --set currency=USD
             A: sync
             B exits 4: sync => conflicts: 1
             B: list --plain => ^(?!.*Cinema.*Cinema).*Cinema.*Kiosk.*Bakery)x");
         row("other columns of a deleted row", R"x(
             file 1.csv: Date,Bought,Payee,Memo,Amount|2026-02-16,2026-02-13,Optician,Lenses,-91.45|2026-02-17,2026-02-14,Garage,Oil,-64.30
-            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv --accept --role 1=time --set currency=USD
             B: delete NEWEST
             B: import FOLDER/1.csv --accept --role 4=ignore => added: 0, changed: 0, duplicates: 1,.*have deleted
             B: import FOLDER/1.csv --accept --role 2=time --similar update => added: 0, changed: 1, duplicates: 0,.*have deleted
@@ -462,7 +463,7 @@ private Q_SLOTS:
         row("the payee has a name in another language", R"x(
             file 1.csv: Tag;Empfänger;Verwendungszweck;Betrag|14.02.2026;Markt;Einkauf;-43,17|15.02.2026;Kino;Karten;-18,00|16.02.2026;Stadtwerke;Abschlag Feb;-80,00
             file 2.csv: Tag;Empfänger;Verwendungszweck;Betrag|16.03.2026;Stadtwerke;Abschlag März;-80,00
-            A: import FOLDER/1.csv --template money --accept
+            A: import FOLDER/1.csv --template money --accept --set currency=EUR
             A: edit NEWEST --label Strom
             A: import FOLDER/2.csv => payee had last time: 1\.)x");
         row("each check has its own payee", R"x(

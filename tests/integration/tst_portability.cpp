@@ -19,9 +19,9 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const Installation cli(folder.filePath(u"Für 100% #1"_s));
-        const ProcessResult imported =
-            cli.runCli({u"import"_s, u"-"_s, u"--accept"_s, u"--tracker=Steps"_s},
-                       "Date;Value;Note\r\n2026-05-13;1;x\x1Ay\r\n2026-05-14;2;M\xFCller \x80\r\n");
+        const ProcessResult imported = cli.runCli(
+            {u"import"_s, u"-"_s, u"--accept"_s, u"--tracker=Steps"_s, u"--set=encoding=windows-1252"_s},
+            "Date;Value;Note\r\n2026-05-13;1;x\x1Ay\r\n2026-05-14;2;M\xFCller \x80\r\n");
         QVERIFY2(imported.exitCode == 0, imported.description());
         const QByteArray exported = cli.runCli({u"export"_s, u"-"_s}).output;
         QVERIFY2(exported.contains("x\x1Ay") && exported.contains("Müller €"), exported);

@@ -153,7 +153,7 @@ private:
         const auto isMeter = [this](int i) {
             return m_columns[i].isNamed({Term::Meter, Term::Price}) && !m_columns[i].isNamed({Term::Body});
         };
-        if (m_detector.hasMoney() || std::ranges::any_of(m_values, isMeter))
+        if (m_hasMoney || std::ranges::any_of(m_values, isMeter))
             return Others;
         if (column.isNamed({Term::Sum, Term::Score, Term::Duration, Term::Pulse}))
             return column.isNamed({Term::Sum}) ? Sums : Others;
@@ -163,10 +163,16 @@ private:
     QString seriesOf(int column, QString field)
     {
         const int topic = topicOf(column);
+        const QString current = m_series.value(topic);
         QSet<QString> fields;
-        for (const ColumnRule &rule : std::as_const(m_profile.columns))
-            fields += rule.series == m_series.value(topic) ? rule.field : QString();
-        if (!m_series.contains(topic) || fields.size() >= maximumTrackerFields) {
+        bool hasOtherSeries = false;
+        for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
+            if (rule.series == current)
+                fields += rule.field;
+            else
+                hasOtherSeries = true;
+        }
+        if (!m_series.contains(topic) || fields.size() + (hasOtherSeries ? 1 : 0) >= maximumTrackerFields) {
             field.replace(u'_', u' ');
             field.front() = field.isLower() ? field.front().toUpper() : field.front();
             m_series[topic] = topic == Pressure ? tr("Blood Pressure") : field;
@@ -255,6 +261,7 @@ private:
     const QList<ColumnSummary> &m_columns;
     const RoleDetector m_detector;
     const QList<int> m_values;
+    const bool m_hasMoney = m_detector.hasMoney();
     QHash<int, QString> m_series; ///< by topic
     ImportProfile m_profile;
 };

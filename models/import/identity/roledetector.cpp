@@ -429,7 +429,10 @@ bool RoleDetector::hasMoney() const
 QList<int> RoleDetector::valueColumns() const
 {
     QList<int> columns = columnsWith(ColumnRole::Value);
-    std::ranges::stable_sort(columns, {}, [this](int i) { return primaryRank(m_columns[i]); });
+    QList<qsizetype> ranks(m_columns.size());
+    for (const int i : std::as_const(columns))
+        ranks[i] = primaryRank(m_columns[i]);
+    std::ranges::stable_sort(columns, {}, [&ranks](int i) { return ranks.at(i); });
     return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
 }
 

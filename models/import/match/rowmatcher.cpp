@@ -380,7 +380,8 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
     QSet<const ImportPlan::Part *> reusingIds;
     for (const auto &[index, other] : std::as_const(changed).asKeyValueRange()) {
         const EntryFields row = draftAt(index);
-        if (!rowAt(index).part->mapping.isCorrected &&
+        const bool isTyped = !other.entry.importedRow.isNull(); // Its date and note differ anyway.
+        if (!isTyped && !rowAt(index).part->mapping.isCorrected &&
             row.recordedAt.date() != other.entry.recordedAt.date() && row.note != other.entry.note &&
             !ValueComparison(m_plan.tracker(row.trackerId), row, other.entry).hasEqual)
             reusingIds += rowAt(index).part;
@@ -390,7 +391,7 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
     return {};
 }
 
-/// Recognizes the rows that Daybook 3.0 has imported under other ids.
+/// Recognizes the rows that Daybook 3.0 has imported under other ids, and gives those ids to the new rows.
 Result<void> RowMatcher::matchVersion3Ids(const Progress &progress)
 {
     if (!m_outcomes.contains(Outcome::New))
@@ -399,12 +400,14 @@ Result<void> RowMatcher::matchVersion3Ids(const Progress &progress)
     for (qsizetype i = 0; i < earlier.ids.size(); ++i)
         earlier.ids[i] = earlier.ids[i].isNull() ? RecordId() : scopeAt(i).apply(earlier.ids[i]);
     numberOccurrences(earlier.ids);
+    const auto hasSourceId = [this](qsizetype i) {
+        return !rowAt(i).part->reader->textOf(rowAt(i).content().row, ColumnRole::Id).isEmpty();
+    };
     // The rows of other files can have had the same id from the source, so the entry must confirm it.
     QList<UsedId> unconfirmed;
     qint64 agreement = 0;
     TRY(lookUp(earlier.ids, earlier.trackerIds, progress, [&](const UsedId &used) -> Result<void> {
-        const Row row = rowAt(used.index);
-        if (row.part->reader->textOf(row.content().row, ColumnRole::Id).isEmpty()) {
+        if (!hasSourceId(used.index)) {
             markAsKnown(used);
             return {};
         }
@@ -429,6 +432,11 @@ Result<void> RowMatcher::matchVersion3Ids(const Progress &progress)
     }));
     for (const UsedId &used : agreement >= 0 ? unconfirmed : QList<UsedId>())
         markAsKnown(used);
+    // An offline device with Daybook 3.0 then adds the same entries.
+    for (qsizetype i = 0; i < earlier.ids.size() && !m_report.source->hasGuessedEncoding; ++i) {
+        if (m_outcomes[i] == Outcome::New && !earlier.ids[i].isNull() && !hasSourceId(i))
+            m_ids[i] = earlier.ids[i];
+    }
     return {};
 }
 

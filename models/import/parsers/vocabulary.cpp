@@ -171,7 +171,15 @@ Phrase::Phrase(QStringView text)
     m_words = u' ' + foldText(spaced).simplified() + u' ';
 }
 
-bool Phrase::has(Term term) const { return m_words.contains(expressionFor(term)); }
+bool Phrase::has(Term term) const
+{
+    static_assert(std::size(termPatterns) <= 64);
+    const quint64 bit = quint64(1) << int(term);
+    if ((std::exchange(m_checkedTerms, m_checkedTerms | bit) & bit) == 0 &&
+        m_words.contains(expressionFor(term)))
+        m_foundTerms |= bit;
+    return (m_foundTerms & bit) != 0;
+}
 
 bool Phrase::hasAny(std::initializer_list<Term> terms) const
 {

@@ -73,6 +73,8 @@ public:
 
 private:
     QString m_words;
+    mutable quint64 m_checkedTerms = 0; ///< a bit for each Term; a wide table tests each name many times
+    mutable quint64 m_foundTerms = 0;
 };
 
 /// The text of a header cell, split into a name and a unit.

@@ -186,7 +186,7 @@ private:
                                ? added
                                : importFileError(u"%1: %2"_s.arg(name, added.error().detail));
             }
-            TRY(checkLimit(ImportLimit::Tables, m_source.tables.size()));
+
             if (m_source.tables.size() == before)
                 skipped += name;
         }
@@ -239,8 +239,10 @@ private:
         }
         if (format == FileFormat::Text) {
             TRY(checkLimit(ImportLimit::Rows, std::max(file.text.count(u'\n'), file.text.count(u'\r'))));
-            separator = m_options.format.separator ? m_options.format.separator
-                                                   : detectSeparator(file.text, m_edition);
+            separator = m_options.format.separator;
+            if (!separator) {
+                TRY_ASSIGN(separator, detectSeparator(file.text, m_edition));
+            }
             TRY_ASSIGN(layout, readCsv(file.text, *separator));
         } else if (format != FileFormat::Camt) {
             TRY_ASSIGN(layout.tables, format == FileFormat::Json ? readJsonTables(file.text)
@@ -274,6 +276,7 @@ private:
         } else if (evident.isEmpty()) { // Daybook 3.0 has guessed one of these two encodings.
             const QByteArray guessed =
                 file.encoding == "windows-1252" ? suggestedEncoding(encodingSample(bytes)) : "windows-1252";
+            m_source.hasGuessedEncoding |= guessed != file.encoding;
             if (guessed != file.encoding && !m_edition.corrects())
                 file.encoding = guessed;
         }

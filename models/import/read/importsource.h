@@ -25,6 +25,7 @@ public:
     std::optional<ImportQuestion> question;
     bool hasSeveralParts = false; ///< the line numbers of the tables refer to different files or sheets
     std::shared_ptr<const ImportSource> inVersion3; ///< set if Daybook 3.0 reads the file differently
+    bool hasGuessedEncoding = false; ///< Daybook 3.0 may also have used the right encoding for `inVersion3`
 
     /// Reads \p device, which must be open and seekable, in any thread. The content determines the format;
     /// see "Formats" in import.md. \p path is the path of \p device, or empty if it is not a file.

@@ -475,30 +475,31 @@ static QString separatorSample(const QString &text)
     return isQuoted ? sample.left(separatorSampleSize) : sample;
 }
 
-QChar detectSeparator(const QString &text, ReaderEdition edition)
+Result<QChar> detectSeparator(const QString &text, ReaderEdition edition)
 {
     const QString sample = separatorSample(text);
-    QChar best;
+    std::optional<Result<QChar>> best;
     std::tuple<bool, qsizetype, bool, qsizetype, bool> bestScore;
     for (const QChar separator : {u',', u';', u'\t', u'|'}) {
         const CsvDocument document(sample, separator, edition);
         const auto found = findTables(document.rowCount(), std::bind_front(&CsvDocument::row, &document),
                                       separator, edition);
-        if (!found && document.rowCount() > 1) // The caller reports the limit.
-            return separator;
+
         const CsvLayout layout = found ? *found : CsvLayout();
         const bool hasHeader = std::ranges::any_of(layout.tables, &Table::hasHeader);
-        const qsizetype width = layout.tables.isEmpty() ? 0 : layout.tables.first().header.size();
+        qsizetype width = found ? 0 : importlimit::columns + 1;
+        if (!layout.tables.isEmpty())
+            width = layout.tables.first().header.size();
         // The rows of a journal have no numbers, and its texts can have many separators.
         const bool hasDates = hasHeader && layout.tables.first().hasDatedRows();
         const auto score = std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount, hasDates,
                                       width, hasHeader);
-        if (best.isNull() || score > bestScore) {
-            best = separator;
+        if (!best || score > bestScore) {
+            best = found ? Result<QChar>(separator) : found.error();
             bestScore = score;
         }
     }
-    return best;
+    return *best;
 }
 
 } // namespace daybook

@@ -26,6 +26,7 @@ Result<CsvLayout> findTables(qsizetype rowCount, const RowReader &rowAt, QChar s
                              ReaderEdition &edition, const Progress &progress = {});
 
 /// Returns the separator that best splits the beginning of \p text into rows with a time and a number.
-QChar detectSeparator(const QString &text, ReaderEdition edition);
+/// Fails if that beginning already exceeds a limit.
+Result<QChar> detectSeparator(const QString &text, ReaderEdition edition);
 
 } // namespace daybook

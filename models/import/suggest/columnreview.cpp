@@ -16,9 +16,10 @@ bool mayNumberRows(const ColumnSummary &column)
     static const QRegularExpression identifier(uR"( (id|no|nr|num|number|nummer|code|ref|row) \z)"_s);
     constexpr qint64 minSequence = 3;
     const bool isNamed = column.name.phrase.words().contains(identifier) || column.name.name == u"#";
+    const bool isCounting = column.isSequence && column.rowCount >= minSequence &&
+                            column.texts.size() == std::min(column.rowCount, ColumnSummary::maxTexts);
     return column.isNumeric() && column.fractions == 0 && column.unit.isEmpty() &&
-           (isNamed ||
-            (column.isSequence && column.rowCount >= minSequence && !column.name.phrase.isKnown()));
+           (isNamed || (isCounting && !column.name.phrase.isKnown()));
 }
 
 bool hasCodesOrInitials(const ColumnSummary &column)
@@ -286,7 +287,7 @@ std::optional<ImportQuestion> ColumnReview::offsetQuestion(const ImportProfile &
 {
     const ColumnRule *time = profile.find(ColumnRole::TimeOfDay) ? profile.find(ColumnRole::TimeOfDay)
                                                                  : profile.find(ColumnRole::Time);
-    if (!time || !profile.format.timeZone.isEmpty() ||
+    if (!time || namesTrackers(m_columns) || !profile.format.timeZone.isEmpty() ||
         !m_columns[time->column].allTextsMatch([](const QString &text) {
             const auto parsed = ParsedDateTime::parse(text);
             return parsed && parsed->timeOfDay && !parsed->utcOffset;

@@ -515,7 +515,7 @@ void DestinationPlanner::askForKind(const SourceField &source, const SeriesDesti
     if (!destination.fields[source.index].isNew ||
         !declaredTraitsOf(tracker(destination.trackerId)).isGeneric || rule.kind ||
         source.definition.type != FieldType::Number || rule.part > 0 ||
-        !isKindUnclear(rule.field, *source.values))
+        (source.index > 0 && !source.values->canBeMeter()) || !isKindUnclear(rule.field, *source.values))
         return;
     const ImportTable &table = m_report.tables.at(source.column.table);
     m_report.ask({ImportQuestion::Topic::Kind,

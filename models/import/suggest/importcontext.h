@@ -27,6 +27,7 @@ struct ImportContext
     TrackerList trackers = {};
     QList<ImportProfile> givenProfiles = {};        ///< if not empty, no other profile applies
     QList<ConfirmedProfile> confirmedProfiles = {}; ///< newest first
+    bool appliesConfirmedProfiles = true;
     QList<ImportProfile> shippedProfiles = {};
     QByteArray fingerprint = {}; ///< of the file
     QDate today = QDate::currentDate();

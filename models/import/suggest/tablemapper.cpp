@@ -110,7 +110,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
         m_result.origin = Origin::Given;
         if (!bindBest(m_context.givenProfiles))
             return {};
-    } else if (bindConfirmed()) {
+    } else if (m_context.appliesConfirmedProfiles && bindConfirmed()) {
         m_result.origin = Origin::Confirmed;
     } else if (bindBest(m_context.shippedProfiles)) {
         m_result.origin = Origin::Shipped;

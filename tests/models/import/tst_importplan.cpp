@@ -150,6 +150,7 @@ private Q_SLOTS:
     void usesExistingTrackers_data();
     void usesExistingTrackers();
     void usesLocalZone();
+    void datesStatementInLocalZone();
     void reportsEverythingLeftOut();
     void derivedIdNeverChanges();
     void derivedIdIgnoresColumnOrder();
@@ -157,7 +158,8 @@ private Q_SLOTS:
     void derivesIdFromContent();
 };
 
-/// expected.txt has the name of each file, followed by the result of describeImport() and an empty line.
+/// expected.txt has the name of each file and any answers, followed by the result of describeImport() and an
+/// empty line.
 void TestImportPlan::readsSampleFiles_data()
 {
     QTest::addColumn<QStringList>("lines");
@@ -165,12 +167,12 @@ void TestImportPlan::readsSampleFiles_data()
     for (const QString &section :
          QString::fromUtf8(fileContents(QFINDTESTDATA("expected.txt"))).split(u"\n\n"_s)) {
         const QStringList lines = section.trimmed().split(u'\n');
-        results.insert(lines.first(), lines.sliced(1));
+        results.insert(lines.first().section(u' ', 0, 0), lines);
     }
     const QStringList names = QDir(QFINDTESTDATA("samples")).entryList(QDir::Files);
     QVERIFY(!names.isEmpty());
     for (const QString &name : names)
-        QTest::newRow(qPrintable(name)) << results.value(name);
+        QTest::newRow(qPrintable(name)) << results.value(name, {name});
 }
 
 void TestImportPlan::readsSampleFiles()
@@ -178,8 +180,8 @@ void TestImportPlan::readsSampleFiles()
     const QString name = QString::fromUtf8(QTest::currentDataTag());
     const QString path = QFINDTESTDATA(u"samples/"_s + name);
     QFETCH(QStringList, lines);
+    QStringList answers = lines.takeFirst().split(u' ').sliced(1);
     // The symbol $ means USD in all samples.
-    QStringList answers;
     for (int round = 0; round < 2; ++round) {
         const auto question = PlannedFile(fileContents(path), answers.join(u' '), {}, path).report.question;
         for (const ImportAnswer &answer : question.value_or(ImportQuestion()).answers) {
@@ -246,13 +248,40 @@ void TestImportPlan::refusesFile_data()
     row("QIF", "!Type:Bank\nD02/03/2026\nT-5.00\n^\n", "(QIF)");
     row("RTF", "{\\rtf1 2026-02-03,1}", "(RTF)");
     row("PDF", "%PDF-1.7", "(PDF)");
+    row("only a header", "Date,Weight (kg),Note\n", "no rows");
+    row("UTF-16 without a mark", QByteArray("1\0,\0", 4).repeated(20), "UTF-16");
+
+    row("rows", QByteArray("1\n").repeated(3'000'001), "more than 3000000 rows");
+    row("columns", "Date" + QByteArray(",a").repeated(1000) + "\n2026-02-03,1", "more than 1000 columns");
+    QByteArray tables;
+    QByteArray objects = "[{}";
+    QByteArray attributes = "<HealthData";
+    for (int i = 0; i < 20'000; ++i) {
+        const QByteArray name = 'a' + QByteArray::number(i) + 'x';
+        tables += "Date," + name + "\n2026-02-03,1\n";
+        objects += ",{\"" + name + "\":1}";
+        attributes += ' ' + name + "=\"1\"";
+    }
+    row("tables", tables, "more than 1000 tables");
+    row("JSON keys", objects + ']', "more than 1000 columns");
+    row("JSON nesting", QByteArray("[{\"a\":").repeated(2000), "more than 100 levels");
+    row("XML nesting", "<HealthData>" + QByteArray("<a>").repeated(200), "more than 100 levels");
+    row("attributes", attributes + "/>", "more than 256 attributes");
+    row("long attribute", "<HealthData a=\"" + QByteArray(5 << 20, 'x') + "\"/>", "larger than 4 MB");
+    for (const auto &[name, message] : {std::pair("cells.ods", "more than 30000000 cells"),
+                                        {"rows.ods", "more than 3000000 rows"},
+                                        {"sheets.xlsx", "more than 500 sheets"},
+                                        {"shared-sheet.xlsx", "no data of its own"},
+                                        {"nesting.xlsx", "more than 100 levels"}})
+        row(name, fileContents(QFINDTESTDATA(u"limits/"_s + QLatin1StringView(name))), message);
 }
 
 void TestImportPlan::refusesFile()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(QString, message);
-    const QString detail = PlannedFile(bytes).report.error.value_or(Error()).detail;
+    const QString detail =
+        PlannedFile(bytes).report.error.value_or(Error()).detail.remove(QLocale().groupSeparator());
     QVERIFY2(detail.contains(message), qPrintable(detail));
 }
 
@@ -299,7 +328,7 @@ void TestImportPlan::appliesRule_data()
     row("money has no thousandths", "날짜,금액,분류\n2026. 2. 3.,\"12,500\",점심\n",
         "02-03 금액 (amount): 12500 #점심");
     row("a price can have thousandths", "Datum;Preis (€)\n03.02.2026;1,659\n", "question: decimal");
-    row("dates without separators", "20260113;20260114;5\n", "01-13 : 5");
+    row("dates without separators", "20260113;5\n", "01-13 : 5");
 
     // Times
     row("separate time column",
@@ -318,7 +347,16 @@ void TestImportPlan::appliesRule_data()
     row("zone above the header", "Timezone: UTC\nTime,Value\n2026-02-03 08:00,1\n", "02-03T09:00:00 : 1");
     row("AM and PM in a column", "Date,Time,Half,Value\n2026-02-03,12:30,AM,1\n2026-02-03,8:30,PM,2\n",
         "02-03T00:30:00 : 1; 02-03T20:30:00 : 2");
-    row("creation date", "creationDate,startDate,value\n2026-02-20,2026-02-03,1\n", "02-03 : 1");
+    row("two dates", "creationDate,startDate,value\n2026-02-20,2026-02-03,1\n", "question: role");
+    row("value date", "Booked,Value date,Value\n2026-02-03,2026-02-04,1\n", "02-03 : 1");
+    row("two equal dates", "Bought,Booked,Value\n2026-02-03,2026-02-03,1\n", "02-03 : 1");
+    row("day numbers", "Date,Value\n46066,1\n", "question: time");
+    row("column of offsets", "Time,Offset,Value\n2026-02-03 08:00,+09:00,1\n", "question: zone");
+    row("offsets in minutes", "Time,TZ offset,Value\n2026-02-03 08:00,-300,1\n", "question: zone");
+    row("UTC in a title", "All times are UTC\nTime,Value\n2026-02-03 08:00,1\n", "02-03T09:00:00 : 1");
+    row("zone of Hawaii", "Time,Value\n2026-02-03 08:00 HST,1\n", "02-03T08:00:00-10:00 : 1");
+    row("ambiguous zone", "Time,Value\n2026-02-03 08:00 CST,1\n", "question: zone");
+    row("ambiguous zone in a column", "Time,Zone,Value\n2026-02-03 08:00,IST,1\n", "question: zone");
     row("lists side by side", "Date,Mood,,Date,Pain\n2026-02-03,1,,2026-02-04,2\n",
         "02-03 Mood: Mood 1; 02-04 Mood: Pain 2");
     row("year of another calendar", "14/02/2569,1\n", "invalid: line 1");
@@ -381,7 +419,7 @@ void TestImportPlan::appliesRule_data()
     row("no value column", "2026-02-03,a\n2026-02-04,b\n", "question: value");
     row("no time column", "Name,Value\na,1\n", "question: time");
     row("unnamed text columns", "2026-02-03|5|Lunch|outside, late\n2026-02-04|x|Lunch|\n",
-        "02-03 : 5 | Lunch · outside, late; invalid: line 2");
+        "02-03 : 5 | Lunch; invalid: line 2");
     row("units in a second header row", "Date,Temp,Wind\n,°C,km/h\n2026-02-03,1,2\n",
         "02-03 Temp: Temp 1 °C, Wind 2 km/h");
     row("mixed units", "Date,Weight\n2026-02-03,80 kg\n2026-02-04,176 lb\n2026-02-05,81 kg\n",
@@ -395,12 +433,20 @@ void TestImportPlan::appliesRule_data()
     row("meter and consumption", "Datum;Zählerstand;Verbrauch\n01.01.2026;1200;90\n01.02.2026;1300;100\n",
         "01-01 Zählerstand (meter): Zählerstand 1200, Verbrauch 90; 02-01 Zählerstand (meter): Zählerstand "
         "1300, Verbrauch 100");
-    row("names of users", "Date,Name,Weight\n2026-02-03,A,80\n2026-02-04,B,60\n",
-        "02-03 Weight (A): 80; 02-04 Weight (B): 60");
+    row("names of users", "Date,Name,Weight\n2026-02-03,Ana,80\n2026-02-04,Ben,60\n",
+        "02-03 Weight (Ana): 80; 02-04 Weight (Ben): 60");
+    row("initials of users", "Date,Name,Weight\n2026-02-03,A,80\n2026-02-04,B,60\n", "question: role");
+    row("initials that resemble signs", "Date,Amount,Who\n2026-02-03,5,D\n2026-02-04,7,K\n",
+        "question: direction");
+    row("numbers of the rows", "Date,Pos,Mood\n2026-02-03,7,3\n2026-02-04,8,1\n2026-02-05,9,4\n",
+        "question: role");
+    row("rising values", "Date,Cellar\n2026-02-03,1200\n2026-02-10,1260\n", "question: kind");
+    row("remark between rows", "Date,Value\n2026-02-03,1\n\nDay off,no scale\n2026-02-09,2\n",
+        "02-03 : 1; 02-09 : 2; invalid: line 4");
+    row("second table", "Date,Mood\n2026-02-03,1\n\nDay,Pain\n2026-02-09,2\n",
+        "02-03 Mood: 1; 02-09 Pain: 2");
     row("one sensor per file", "Date,Sensor,Temperature\n2026-02-03,Cellar,9\n",
         "02-03 Temperature (Cellar): 9");
-    row("two users", "Date,User,Weight\n2026-02-03,1,80\n2026-02-04,2,60\n",
-        "02-03 Weight (1): 80; 02-04 Weight (2): 60");
 
     // Hand-kept sheets
     row("tick marks", "Date,Yoga,Read\n2026-02-03,x,\n2026-02-04,✓,yes\n2026-02-05,,no\n",
@@ -551,6 +597,22 @@ void TestImportPlan::appliesOptions_data()
         "02-14T07:05:00 Weight: 68.4 kg; 02-15T07:15:00 Weight: 68.1 kg");
     row("UTC with a zone column", "Time,Offset,Value\n2026-02-03 08:00,UTC+0900,1\n", "zone=UTC",
         "02-03T17:00:00+09:00 : 1");
+    row("clock times with a zone column", "Time,Offset,Value\n2026-02-03 08:00,UTC+0900,1\n", "role=2=zone",
+        "02-03T08:00:00+09:00 : 1");
+    row("chosen zone for an abbreviation", "Time,Zone,Value\n2026-02-03 08:00,CST,1\n",
+        "zone=America/Chicago", "02-03T08:00:00-06:00 : 1");
+    row("day numbers", "Date;Mood\n46066;1\n46073,5;2\n", "role=1=time",
+        "02-13 Mood: 1; 02-20T12:00:00 Mood: 2");
+    row("six digits", "Date,Mood\n30226,1\n140226,2\n", "role=1=time dates=day-first",
+        "02-03 Mood: 1; 02-14 Mood: 2");
+    row("six digits with the year first", "Date,Mood\n260203,1\n260214,2\n", "role=1=time",
+        "02-03 Mood: 1; 02-14 Mood: 2");
+    row("chosen date", "creationDate,startDate,value\n2026-02-20,2026-02-03,1\n", "role=2=time", "02-03 : 1");
+    row("two users", "Date,User,Weight\n2026-02-03,1,80\n2026-02-04,2,60\n", "role=2=tracker",
+        "02-03 Weight (1): 80; 02-04 Weight (2): 60");
+    row("numbers of the rows", "Date,Pos,Mood\n2026-02-03,7,3\n2026-02-04,8,1\n2026-02-05,9,4\n",
+        "role=2=ignore", "02-03 Mood: 3; 02-04 Mood: 1; 02-05 Mood: 4");
+    row("second note", "2026-02-03|5|Lunch|outside\n", "role=3=note,4=note", "02-03 : 5 | Lunch · outside");
 }
 
 void TestImportPlan::appliesOptions()
@@ -625,6 +687,20 @@ void TestImportPlan::usesLocalZone()
     QCOMPARE(describeImport("2026-09-06,1\n2026-09-06 00:00:00,1\n"),
              (QStringList{u"09-06 : 1"_s, u"09-06T01:00:00-03:00 : 1"_s}));
 #endif
+}
+
+void TestImportPlan::datesStatementInLocalZone()
+{
+    const auto dayOf = [](const QByteArray &posted) {
+        return describeImport("<OFX><CURDEF>EUR<STMTTRN><DTPOSTED>" + posted +
+                              "<TRNAMT>-1<FITID>1</STMTTRN></OFX>")
+            .first()
+            .left(5);
+    };
+    QCOMPARE(dayOf("20260331223000.000[0:GMT]"), u"04-01"_s);
+    QCOMPARE(dayOf("20260331235959[0:GMT]"), u"03-31"_s);
+    QCOMPARE(dayOf("20260331230000[0:GMT]"), u"03-31"_s);
+    QCOMPARE(dayOf("20260331223000[-5:EST]"), u"03-31"_s);
 }
 
 void TestImportPlan::reportsEverythingLeftOut()
