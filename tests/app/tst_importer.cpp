@@ -953,7 +953,7 @@ void TestImporter::cliImportsAndExports()
     QCOMPARE(run("import x --set separator=dot").exitCode, 2);
 
     // The import has the result of its dry run, and --undo removes it.
-    write("Date,Weight,No\n2026-02-14,80,7\n\nDate,Steps\n2026-02-14,900\n");
+    write("Date,Weight,Fat\n2026-02-14,80,7\n\nDate,Steps\n2026-02-14,900\n");
     const QJsonObject detected = import({u"--dry-run"_s}).json();
     result = import({});
     QVERIFY2(result.exitCode == 0 && result.json()["series"_L1] == detected["series"_L1],

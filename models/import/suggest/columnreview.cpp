@@ -135,8 +135,15 @@ void ColumnReview::omitFurtherNotes(ImportProfile &profile) const
         notes.removeOne(std::ranges::max(notes, {}, [&](const ColumnRule *rule) {
             return std::pair(m_columns[rule->column].isNamed({Term::Note}), variety(rule));
         }));
-        if (isPayment && !profile.find(ColumnRole::Payee) && !notes.isEmpty())
-            notes.removeOne(std::ranges::max(notes, {}, variety));
+        if (isPayment && !profile.find(ColumnRole::Payee) && !notes.isEmpty()) {
+            // The payee is not named like a note, and varies more than a type of payment.
+            const qsizetype most = m_columns[std::ranges::max(notes, {}, variety)->column].texts.size();
+            notes.removeOne(std::ranges::max(notes, {}, [&](const ColumnRule *rule) {
+                const ColumnSummary &column = m_columns[rule->column];
+                return std::pair(!column.isNamed({Term::Note}) && column.texts.size() * 2 >= most,
+                                 variety(rule));
+            }));
+        }
         for (ColumnRule *rule : std::as_const(notes)) {
             if (m_choices.value(rule->column).role)
                 continue;

@@ -443,8 +443,8 @@ void TestImportPlan::appliesRule_data()
     row("rising values", "Date,Cellar\n2026-02-03,1200\n2026-02-10,1260\n", "question: kind");
     row("remark between rows", "Date,Value\n2026-02-03,1\n\nDay off,no scale\n2026-02-09,2\n",
         "02-03 : 1; 02-09 : 2; invalid: line 4");
-    row("second table", "Date,Mood\n2026-02-03,1\n\nDay,Pain\n2026-02-09,2\n",
-        "02-03 Mood: 1; 02-09 Pain: 2");
+    row("second table", "Date,Mood\n2026-02-03,1\n2026-02-04,3\n\nDay,Pain\n2026-02-09,2\n",
+        "02-03 Mood: 1; 02-04 Mood: 3; 02-09 Pain: 2");
     row("one sensor per file", "Date,Sensor,Temperature\n2026-02-03,Cellar,9\n",
         "02-03 Temperature (Cellar): 9");
 
