@@ -52,6 +52,7 @@ void forEachChoice(Options &options, const Visitor &visit)
     visit(u"separator"_s, options.format.separator, namedSeparators());
     visit(u"decimal"_s, options.format.decimalPoint, namedDecimalPoints());
     visit(u"dates"_s, options.format.dateOrder, namedDateOrders());
+    visit(u"text-lines"_s, options.textStartsTable, namedFlags(u"header"_s, u"remark"_s));
     visit(u"signs"_s, options.invertsSigns, namedFlags(u"reverse"_s, u"keep"_s));
     visit(u"other-decimal"_s, options.mixesDecimalPoints, namedFlags(u"read"_s, u"skip"_s));
     visit(u"pairs"_s, options.confirmsPairs, namedFlags(u"confirm"_s, u"keep-both"_s));

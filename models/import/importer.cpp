@@ -170,7 +170,7 @@ private:
         QList<CsvFormat> tried = {{}};
         for (const ConfirmedProfile &confirmed : std::as_const(m_context.confirmedProfiles)) {
             CsvFormat format{.separator = confirmed.profile.format.separator};
-            if (m_report.source->question) // The detected encoding is uncertain.
+            if (m_report.source->asksForEncoding())
                 format.encoding = confirmed.profile.format.encoding;
             if (m_report.source->format.encoding.isEmpty() ||
                 (isKnown && !isConfirmed(*m_report.source, confirmed)) || tried.contains(format))

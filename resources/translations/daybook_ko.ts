@@ -886,10 +886,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>통화 없음</translation>
     </message>
     <message>
-        <source>The numbers in the column “%1” (%2) could be the readings of a meter. What are they?</source>
-        <translation>“%1” 열의 숫자(%2)는 계량기 검침값일 수 있습니다. 어떤 값입니까?</translation>
-    </message>
-    <message>
         <source>Meter Readings</source>
         <translation>계량기 검침값</translation>
     </message>
@@ -900,6 +896,10 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Measurements</source>
         <translation>측정값</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” (%2) could be the readings of a meter. Choose their kind.</source>
+        <translation>“%1” 열(%2)의 숫자는 계량기 지침일 수 있습니다. 종류를 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -3053,6 +3053,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>The sheet “%1” has no data of its own, so the workbook is damaged. Save it again.</source>
         <translation>“%1” 시트에 고유한 데이터가 없으므로 통합 문서가 손상되었습니다. 다시 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Is “%1” in line %2 a remark, or the header of another table?</source>
+        <translation>%2행의 “%1”은(는) 비고입니까, 아니면 다른 표의 머리글입니까?</translation>
+    </message>
+    <message>
+        <source>Remark</source>
+        <translation>비고</translation>
+    </message>
+    <message>
+        <source>Header</source>
+        <translation>머리글</translation>
     </message>
 </context>
 <context>
@@ -5885,20 +5897,12 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>“%1” 열은 “%2”의 시작 시각이며, 각 기록에는 끝난 시각이 저장됩니다.</translation>
     </message>
     <message>
-        <source>The column “%1” has texts such as “%2” and “%3”. Does each need its own tracker?</source>
-        <translation>“%1” 열에 “%2”, “%3” 등의 텍스트가 있습니다. 각각 별도의 트래커로 가져오시겠습니까?</translation>
-    </message>
-    <message>
         <source>Use Separate Trackers</source>
         <translation>별도 트래커 사용</translation>
     </message>
     <message>
         <source>Keep as Notes</source>
         <translation>메모로 유지</translation>
-    </message>
-    <message>
-        <source>What does a yes in the column “%1” (%2) mean?</source>
-        <translation>“%1” 열(%2)에서 ‘예’는 무엇을 뜻합니까?</translation>
     </message>
     <message>
         <source>The Opposite of “%1”</source>
@@ -5911,6 +5915,14 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Another One</source>
         <translation>다른 통화</translation>
+    </message>
+    <message>
+        <source>The column “%1” has texts such as “%2”. Does each need its own tracker?</source>
+        <translation>“%1” 열에 “%2” 같은 텍스트가 있습니다. 각각 별도의 트래커가 필요합니까?</translation>
+    </message>
+    <message>
+        <source>Choose the meaning of a yes in the column “%1” (%2).</source>
+        <translation>“%1” 열(%2)에서 예가 뜻하는 것을 선택하세요.</translation>
     </message>
 </context>
 <context>

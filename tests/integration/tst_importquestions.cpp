@@ -24,6 +24,22 @@ private Q_SLOTS:
             B: import FOLDER/2.ofx => added: 2, changed: 0,
             B: import FOLDER/2.ofx => added: 0, changed: 0, duplicates: 2,
             B: stats Money --json => "spending": 1379,)x");
+        row("the next statement has the ids and the payees of the previous one", R"x(
+            file 1.ofx: <OFX><CURDEF>USD<STMTTRN><DTPOSTED>20260101<TRNAMT>-650<FITID>1<NAME>Rent</STMTTRN><STMTTRN><DTPOSTED>20260102<TRNAMT>-31<FITID>2<NAME>Grocer</STMTTRN><STMTTRN><DTPOSTED>20260103<TRNAMT>-20<FITID>3<NAME>Phone</STMTTRN></OFX>
+            file 2.ofx: <OFX><CURDEF>USD<STMTTRN><DTPOSTED>20260201<TRNAMT>-650<FITID>1<NAME>Rent</STMTTRN><STMTTRN><DTPOSTED>20260202<TRNAMT>-48<FITID>2<NAME>Grocer</STMTTRN><STMTTRN><DTPOSTED>20260203<TRNAMT>-20<FITID>3<NAME>Phone</STMTTRN></OFX>
+            B: import FOLDER/1.ofx --template money --accept => added: 3,
+            B: delete NEWEST
+            B: import FOLDER/2.ofx => added: 3, changed: 0,
+            B: import FOLDER/2.ofx => added: 0, changed: 0,
+            B: import FOLDER/1.ofx => added: 0, changed: 0,
+            B: stats Money --json => "spending": 1399,)x");
+        row("a line of text can be a remark or a header", R"x(
+            file 1.csv: Date,Pulse|2026-02-03,72|2026-02-04,71||When,Waist|2026-02-09,82|2026-02-10,83
+            B exits 2: import FOLDER/1.csv --accept => When,Waist.*Nothing was imported.*text-lines=remark.*text-lines=header
+            B: import FOLDER/1.csv --accept --set text-lines=header => added: 4,
+            B: list Waist --json => 83.*82
+            A exits 4: import FOLDER/1.csv --accept --set text-lines=remark => added: 4,
+            A: list Pulse --json => 83.*82.*71.*72)x");
         row("a bank corrects and withdraws payments", R"x(
             sign in B
             A: import CASES/ofx-original.ofx --template money --accept => added: 2,
@@ -69,6 +85,13 @@ private Q_SLOTS:
     void followsDestination_data()
     {
         QTest::addColumn<QString>("script");
+        row("a later file names another drug", R"x(
+            file 1.csv: Date,Medication,Dose|2026-02-13,Aspirin,1|2026-02-14,Aspirin,1
+            file 2.csv: Date,Medication,Dose|2026-02-20,Ibuprofen,2|2026-02-20,Aspirin,1|2026-02-21,Ibuprofen,2
+            B: import FOLDER/1.csv --accept --template medication => added: 2,
+            B exits 2: import FOLDER/2.csv --accept => Ibuprofen.*own tracker.*Nothing was imported
+            B: import FOLDER/2.csv --accept --role 2=tracker => added: 3,
+            B: list Ibuprofen --json => 2026-02-21.*2026-02-20)x");
         row("a journal with weather", R"x(
             B exits 2: import CASES/journal-with-weather.json --template journal --accept => --role 1=time \(creationDate: 2026.*sunriseDate
             B: import CASES/journal-with-weather.json --template journal --accept --role 1=time --field Mood=none => added: 5,

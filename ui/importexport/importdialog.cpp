@@ -235,7 +235,7 @@ void ImportDialog::applyChange(const ImportOptions &change)
 /// Discards the earlier choices that may have another meaning after \p change.
 void ImportDialog::withdrawAnswers(const ImportOptions &change)
 {
-    const bool changesColumns = change.format.separator.has_value();
+    const bool changesColumns = change.format.separator.has_value() || change.textStartsTable.has_value();
     const bool changesSeries = changesColumns || !change.format.encoding.isNull() ||
                                !change.tracker.isNull() || !change.skippedTables.isEmpty();
     const bool changesDestination = !change.tracker.isNull() || !change.trackers.isEmpty();

@@ -18,7 +18,7 @@ struct ColumnRule
     /// The columns of each group form an entry of their own, together with the columns without a group. A
     /// time of day as the name is the time of that entry, and any other name except a number is its label.
     QString group = {};
-    WordMap words = {}; ///< for a value or a Direction
+    WordMap words = {}; ///< for a value or a Direction; see applyNameColumn() for a Note
     /// For a value, the name of its field; the numbers of several rules for one field are added. For a Unit,
     /// the field that it describes, or empty for all fields. For a Time, the duration that starts then, if
     /// the entry gets the time of its end.

@@ -104,6 +104,28 @@ Verdict compareContents(const Tracker &tracker, const ComparedRow &row, const Co
     return entry.isRevision ? Verdict::OutdatedRevision : compareTimes(tracker, row, entry.fields, values);
 }
 
+KnownRow compareKnownRow(const Tracker &tracker, const EntryFields &row, const QList<Fields> &states,
+                         int toleratedDays)
+{
+    constexpr qint64 maxMovedDays = 14;
+    KnownRow result{
+        .isChanged = !states.isEmpty(), .isDistant = !states.isEmpty(), .differsWholly = !states.isEmpty()};
+    for (const Fields &state : states) {
+        const EntryFields entry = EntryFields::from(state);
+        if (entry.trackerId != row.trackerId)
+            return {};
+        const ValueComparison values(tracker, row, entry);
+        const bool isTyped = !entry.importedRow.isNull(); // Its date and note differ anyway.
+        const QDate day = entry.bookingDate.isValid() ? entry.bookingDate : entry.recordedAt.date();
+        const qint64 days = std::abs(day.daysTo(row.recordedAt.date()));
+        result.isDistant &= days > maxMovedDays;
+        result.isChanged &=
+            values.hasDifferent || values.hasAdditional || days > (isTyped ? maxMovedDays : toleratedDays);
+        result.differsWholly &= !isTyped && days > 0 && row.note != entry.note && !values.hasEqual;
+    }
+    return result;
+}
+
 bool isSameTime(const EntryTime &a, const EntryTime &b)
 {
     if (!a.time() || !b.time())

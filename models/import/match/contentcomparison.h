@@ -2,7 +2,7 @@
 
 #include "models/tracker/tracker.h"
 
-// Compares a row with an entry that does not have the id of the row. See "Identity" in import.md.
+// Compares the contents of a row and an entry. See "Identity" in import.md.
 
 namespace daybook {
 
@@ -49,6 +49,19 @@ enum class Verdict {
 };
 
 Verdict compareContents(const Tracker &tracker, const ComparedRow &row, const ComparedEntry &entry);
+
+/// Describes how a row relates to the entry that has its id.
+struct KnownRow
+{
+    bool isChanged = false;     ///< no state of the entry has the date and the values of the row
+    bool isDistant = false;     ///< the dates are further apart than the source would move a row
+    bool differsWholly = false; ///< in the date, the note and all values
+};
+
+/// Compares \p row with \p states: the entry, followed by its revisions. Dates that are at most
+/// \p toleratedDays apart are equal.
+KnownRow compareKnownRow(const Tracker &tracker, const EntryFields &row, const QList<Fields> &states,
+                         int toleratedDays);
 
 /// Returns true if \p a and \p b have the same second, or the same date and no time.
 bool isSameTime(const EntryTime &a, const EntryTime &b);

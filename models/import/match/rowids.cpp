@@ -1,6 +1,7 @@
 #include "models/import/match/rowids.h"
 
 #include "models/import/identity/rowidentity.h"
+#include "models/import/parsers/vocabulary.h"
 
 #include <numeric>
 
@@ -25,6 +26,38 @@ void forEachEntry(const std::vector<ImportPlan::Part> &parts, const Visitor &vis
                   reader, entry, content);
         }
     }
+}
+
+const ColumnRule *baseRuleFor(const ImportProfile &profile, ColumnRole role)
+{
+    const auto rule = std::ranges::find(profile.identity, role, &ColumnRule::role);
+    return rule == profile.identity.end() ? nullptr : &*rule;
+}
+
+/// Returns true if the user can have rejected a sign or a tracker that the base profile takes from a column.
+bool rejectsGuess(const ImportPlan::Part &part)
+{
+    const ImportProfile &profile = part.reader->profile();
+    const ColumnRule *direction = profile.find(ColumnRole::Direction);
+    if (direction) {
+        for (const auto &[word, sign] : direction->words.asKeyValueRange()) {
+            if (word.size() == 1 && sign && sign->thousandths() * directionOf(word) < 0)
+                return true;
+        }
+    }
+    return (!direction && baseRuleFor(profile, ColumnRole::Direction)) ||
+           (!profile.find(ColumnRole::Tracker) && baseRuleFor(profile, ColumnRole::Tracker));
+}
+
+/// Returns \p entry with the sign that Daybook 3.0 takes from a single letter.
+RowEntry withGuessedSign(const ProfileReader &reader, RowEntry entry, const RowContent &content)
+{
+    const ColumnRule *rule = reader.profile().find(ColumnRole::Direction);
+    rule = rule ? rule : baseRuleFor(reader.profile(), ColumnRole::Direction);
+    const QStringView word = rule ? content.row.cell(rule->column) : QStringView();
+    if (word.size() == 1 && directionOf(word) != 0 && entry.layout == 0 && content.values.first())
+        entry.isNegated = directionOf(word) < 0;
+    return entry;
 }
 
 } // namespace
@@ -60,25 +93,30 @@ Result<Version3Ids> Version3Ids::of(const ImportPlan &plan, const Progress &prog
 {
     TRY_ASSIGN(const auto earlier, plan.version3Parts(progress));
     Version3Ids result;
-    if (earlier.empty() && std::ranges::none_of(plan.parts(), [](const ImportPlan::Part &part) {
-            return part.reader->hasSharedIds();
-        }))
+    const bool rejectsGuesses = std::ranges::any_of(plan.parts(), rejectsGuess);
+    const std::vector<ImportPlan::Part> &parts = earlier.empty() ? plan.parts() : earlier;
+    result.areCertain = !rejectsGuesses && !(plan.source().inVersion3 && plan.source().hasGuessedEncoding);
+    if (earlier.empty() && !rejectsGuesses &&
+        std::ranges::none_of(plan.parts(),
+                             [](const ImportPlan::Part &part) { return part.reader->hasSharedIds(); }))
         return result;
     QHash<QString, RecordId> ids;
-    forEachEntry(
-        earlier.empty() ? plan.parts() : earlier, [&ids](const QString &location, const ProfileReader &reader,
-                                                         const RowEntry &entry, const RowContent &content) {
-            ids.insert(location, rowId(reader, entry, content, reader.textOf(content.row, ColumnRole::Id)));
-        });
+    forEachEntry(parts, [&](const QString &location, const ProfileReader &reader, const RowEntry &entry,
+                            const RowContent &content) {
+        const RowEntry guessed = rejectsGuesses ? withGuessedSign(reader, entry, content) : entry;
+        ids.insert(location, rowId(reader, guessed, reader.contentOf(guessed),
+                                   reader.textOf(content.row, ColumnRole::Id)));
+    });
     TRY(progress.check());
     forEachEntry(plan.parts(),
                  [&](const QString &location, const auto &...) { result.ids += ids.value(location); });
 
     // A correction can separate rows that had one tracker, or join rows that had two.
-    for (const ImportPlan::Part &part : earlier) {
+    const bool canDiffer = plan.options().tracker.isEmpty() && (rejectsGuesses || !earlier.empty());
+    for (const ImportPlan::Part &part : parts) {
         for (const QList<RecordId> trackerIds = plan.earlierDestinationsOf(part.reader->table());
              const RecordId &id : trackerIds) {
-            if (plan.options().tracker.isEmpty() || plan.trackers().contains(id))
+            if (canDiffer || plan.trackers().contains(id))
                 result.trackerIds += id;
         }
     }

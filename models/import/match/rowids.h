@@ -18,6 +18,7 @@ struct Version3Ids
     /// Like rowId(), for each entry of the plan. It is empty if nothing differs, and an id can be null.
     QList<RecordId> ids;
     QSet<RecordId> trackerIds; ///< the trackers that may have received the rows
+    bool areCertain = true;    ///< if false, they rest on a guess of 3.0 that its user may have corrected
 
     static Result<Version3Ids> of(const ImportPlan &plan, const Progress &progress);
 };

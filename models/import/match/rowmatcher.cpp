@@ -363,7 +363,15 @@ void RowMatcher::markAsKnown(const UsedId &used)
 
 Result<void> RowMatcher::matchIds(const Progress &progress)
 {
-    QMap<qsizetype, Candidate> changed;
+    struct ChangedRow
+    {
+        Candidate other;
+        KnownRow comparison;
+        bool isDeleted = false;
+    };
+    QMap<qsizetype, ChangedRow> changed;
+    // Some sources number the rows of each file from the start. The majority of the known ids shows that.
+    QHash<const ImportPlan::Part *, qsizetype> distantExcess;
     TRY(lookUp(QList(m_ids), {}, progress, [&](const UsedId &used) -> Result<void> {
         if (!m_request.skipDuplicates) {
             if (!used.entryId.isNull()) // The copy needs a new id.
@@ -371,23 +379,35 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
             return {};
         }
         markAsKnown(used);
-        TRY_ASSIGN(const auto entry, changedEntryOf(used));
-        if (entry)
-            changed.insert(used.index, *entry);
+        const ImportPlan::Part *part = rowAt(used.index).part;
+        const bool hasNewSelection = part->mapping.isChanged && part->mapping.isCorrected;
+        if (!part->reader->profile().find(ColumnRole::Id) && !hasNewSelection)
+            return {};
+        const bool isDeleted = used.entryId.isNull();
+        const RecordId id = isDeleted ? used.id : used.entryId;
+        TRY_ASSIGN(const QList<Fields> states, statesOf(m_store, id));
+        if (states.isEmpty())
+            return {};
+        const EntryFields row = draftAt(used.index);
+        // The date of a row can depend on the time zone of the device.
+        const KnownRow comparison =
+            compareKnownRow(m_plan.tracker(row.trackerId), row, states, hasNewSelection ? 0 : 1);
+        distantExcess[part] += comparison.isDistant ? 1 : -1;
+        if (comparison.isChanged)
+            changed.insert(used.index, {{id, states.first()}, comparison, isDeleted});
         return {};
     }));
-    // Some sources number the rows of each file from the start.
-    QSet<const ImportPlan::Part *> reusingIds;
-    for (const auto &[index, other] : std::as_const(changed).asKeyValueRange()) {
-        const EntryFields row = draftAt(index);
-        const bool isTyped = !other.entry.importedRow.isNull(); // Its date and note differ anyway.
-        if (!isTyped && !rowAt(index).part->mapping.isCorrected &&
-            row.recordedAt.date() != other.entry.recordedAt.date() && row.note != other.entry.note &&
-            !ValueComparison(m_plan.tracker(row.trackerId), row, other.entry).hasEqual)
-            reusingIds += rowAt(index).part;
+    for (const auto &[index, row] : std::as_const(changed).asKeyValueRange()) {
+        const ImportPlan::Part *part = rowAt(index).part;
+        const auto &mapping = part->mapping;
+        const auto order = mapping.profile.format.dateOrder.value_or(DateOrder::YearFirst);
+        const bool mayMoveDates = mapping.isChanged && (mapping.isCorrected || order != DateOrder::YearFirst);
+        const bool reusesIds = distantExcess[part] > 1 && !mayMoveDates;
+        const bool isUnrelated =
+            (reusesIds && row.comparison.isDistant) || (row.comparison.differsWholly && !mapping.isCorrected);
+        if (isUnrelated || !row.isDeleted)
+            TRY(resolveChangedRow(index, row.other, isUnrelated));
     }
-    for (const auto &[index, other] : std::as_const(changed).asKeyValueRange())
-        TRY(resolveChangedRow(index, other, reusingIds.contains(rowAt(index).part)));
     return {};
 }
 
@@ -433,7 +453,7 @@ Result<void> RowMatcher::matchVersion3Ids(const Progress &progress)
     for (const UsedId &used : agreement >= 0 ? unconfirmed : QList<UsedId>())
         markAsKnown(used);
     // An offline device with Daybook 3.0 then adds the same entries.
-    for (qsizetype i = 0; i < earlier.ids.size() && !m_report.source->hasGuessedEncoding; ++i) {
+    for (qsizetype i = 0; i < earlier.ids.size() && earlier.areCertain; ++i) {
         if (m_outcomes[i] == Outcome::New && !earlier.ids[i].isNull() && !hasSourceId(i))
             m_ids[i] = earlier.ids[i];
     }
@@ -527,31 +547,6 @@ Result<void> RowMatcher::matchDeletedVersion1Rows(const Progress &progress)
         }
     }
     return {};
-}
-
-/// Returns the entry of \p used if its row has other values than when it was imported, because the source has
-/// corrected it or the user has selected other columns.
-Result<std::optional<RowMatcher::Candidate>> RowMatcher::changedEntryOf(const UsedId &used) const
-{
-    const Row row = rowAt(used.index);
-    const bool hasNewSelection = row.part->mapping.isChanged && row.part->mapping.isCorrected;
-    if (used.entryId.isNull() || (!row.part->reader->profile().find(ColumnRole::Id) && !hasNewSelection))
-        return std::optional<Candidate>();
-    const EntryFields entry = draftAt(used.index);
-    TRY_ASSIGN(const QList<Fields> states, statesOf(m_store, used.entryId));
-    const auto isSame = [&](const Fields &other) {
-        const EntryFields stored = EntryFields::from(other);
-        const ValueComparison values(m_plan.tracker(entry.trackerId), entry, stored);
-        const bool hasTypedDate = !stored.importedRow.isNull();
-        // The date of a row can depend on the time zone of the device.
-        const bool hasSameDate =
-            std::abs(stored.recordedAt.date().daysTo(entry.recordedAt.date())) <= (hasNewSelection ? 0 : 1);
-        return stored.trackerId != entry.trackerId ||
-               (!values.hasDifferent && !values.hasAdditional && (hasTypedDate || hasSameDate));
-    };
-    if (states.isEmpty() || std::ranges::any_of(states, isSame))
-        return std::optional<Candidate>();
-    return std::optional(Candidate{used.entryId, states.first()});
 }
 
 /// Decides on the row \p index, which has the id of the different entry \p other. If \p isUnrelated is true,

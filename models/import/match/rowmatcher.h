@@ -95,7 +95,6 @@ private:
     Result<void> matchDeletedVersion1Rows(const Progress &progress);
     void rejectInvalidValues();
     Result<void> leaveOutRows();
-    Result<std::optional<Candidate>> changedEntryOf(const UsedId &used) const;
     Result<void> resolveChangedRow(qsizetype index, const Candidate &other, bool isUnrelated);
     Result<void> findRepeatedImports(const RecordId &trackerId, const Progress &progress);
     Result<void> matchPairs(const RecordId &trackerId);

@@ -88,8 +88,9 @@ ImportQuestion encodingQuestion(QByteArrayView sample)
         ImportSource::tr("The file is not in UTF-8, and does not name its encoding. Which text is right?")};
     QStringList texts;
     for (const QByteArrayList names =
-             QByteArray(suggestedEncoding(sample) +
-                        " windows-1252 utf-8 windows-949 windows-1250 windows-1251 shift_jis gb18030")
+             QByteArray(
+                 suggestedEncoding(sample) +
+                 " windows-1252 utf-8 windows-949 windows-1250 windows-1251 shift_jis gb18030 macintosh")
                  .split(' ');
          const QByteArray &name : names) {
         // ICU replaces some invalid bytes with the control character SUB.
@@ -102,6 +103,15 @@ ImportQuestion encodingQuestion(QByteArrayView sample)
         texts += text;
     }
     return question;
+}
+
+ImportQuestion remarkQuestion(const SkippedRow &row)
+{
+    return {ImportQuestion::Topic::Table,
+            ImportSource::tr("Is “%1” in line %2 a remark, or the header of another table?")
+                .arg(row.text, QString::number(row.line)),
+            {{ImportSource::tr("Remark"), {.textStartsTable = false}},
+             {ImportSource::tr("Header"), {.textStartsTable = true}}}};
 }
 
 /// The text of a file.
@@ -122,6 +132,7 @@ public:
           m_progress(progress)
     {
         m_source.chosenFormat = {options.format.encoding, options.format.separator};
+        m_source.textStartsTable = options.textStartsTable;
     }
 
     Result<ImportSource> read(QIODevice &device, const QString &path)
@@ -204,7 +215,7 @@ private:
         TRY_ASSIGN(const QList<Sheet> sheets, readWorkbook(archive, m_edition, m_progress));
         for (const Sheet &sheet : sheets) {
             TRY_ASSIGN(CsvLayout layout, findTables(sheet.rows.size(), std::bind_front(&Sheet::row, &sheet),
-                                                    u',', m_edition, m_progress));
+                                                    u',', m_edition, m_options.textStartsTable, m_progress));
             for (Table &table : layout.tables) {
                 for (QString &title : table.header)
                     title = title.simplified();
@@ -250,7 +261,7 @@ private:
         }
         if (!addLayout(layout, fileName, member, !member.isEmpty()))
             return {};
-        if (!m_source.question)
+        if (file.question && !m_source.asksForEncoding())
             m_source.question = file.question;
         if (!file.question && file.text.contains(QChar::ReplacementCharacter))
             m_source.notices +=
@@ -295,7 +306,7 @@ private:
                                                  "rows. If they are rows, remove its quotation marks.")
                                     .arg(line);
         return findTables(document.rowCount(), std::bind_front(&CsvDocument::row, &document), separator,
-                          m_edition, m_progress);
+                          m_edition, m_options.textStartsTable, m_progress);
     }
 
     /// Returns false if \p layout is one of several parts and has nothing that resembles data.
@@ -305,6 +316,8 @@ private:
                 return table.header.size() > 1 && table.rowCount() > 0;
             }))
             return false;
+        if (layout.unclearRow && !m_source.question && !m_hasHealthData)
+            m_source.question = remarkQuestion(*layout.unclearRow);
         m_source.hasSeveralParts |= !m_source.tables.isEmpty();
         for (int number = 1; Table table : layout.tables) {
             table.fileIndex = m_fileIndex;
@@ -355,7 +368,8 @@ bool ImportSource::suits(const ImportOptions &options) const
         if (tables[i].omittedRowCount > 0 && namesTable(options.tables, i, tables[i].name))
             return false;
     }
-    return chosenFormat == CsvFormat{options.format.encoding, options.format.separator};
+    return chosenFormat == CsvFormat{options.format.encoding, options.format.separator} &&
+           textStartsTable == options.textStartsTable;
 }
 
 bool namesTable(const QStringList &choices, qsizetype index, const QString &name)

@@ -20,8 +20,9 @@ public:
     QList<Table> tables;
     QList<SkippedRow> otherRows; ///< titles, comments and summaries outside the tables
     QStringList notices;
-    CsvFormat chosenFormat; ///< the encoding and the separator that read() has received
-    CsvFormat format;       ///< the encoding and the separator of the first text file
+    CsvFormat chosenFormat;              ///< the encoding and the separator that read() has received
+    CsvFormat format;                    ///< the encoding and the separator of the first text file
+    std::optional<bool> textStartsTable; ///< as read() has received it
     std::optional<ImportQuestion> question;
     bool hasSeveralParts = false; ///< the line numbers of the tables refer to different files or sheets
     std::shared_ptr<const ImportSource> inVersion3; ///< set if Daybook 3.0 reads the file differently
@@ -36,6 +37,7 @@ public:
                                      const Progress &progress);
     /// Returns true if read() with \p options would yield nothing that this object lacks.
     bool suits(const ImportOptions &options) const;
+    bool asksForEncoding() const { return question && question->topic == ImportQuestion::Topic::Encoding; }
 };
 
 /// Returns true if \p choices, such as ImportOptions::tables, has the number or the name of a table.

@@ -265,6 +265,19 @@ bool namesDate(const CsvRow &row, const CsvRow &entry, const QStringList &header
             (name.count(u' ') < 2 && Phrase(name.section(u' ', -1)).hasAny({Term::Date, Term::TimeOfDay})));
 }
 
+/// Returns true if \p row has a name for each cell of \p entry, in the style of \p header.
+bool resemblesHeader(const CsvRow &row, const CsvRow &entry, const QStringList &header)
+{
+    constexpr qsizetype maxSpaces = 3;
+    const auto startsInLowerCase = [](QStringView text) { return !text.isEmpty() && text.front().isLower(); };
+    for (qsizetype i = 0; i < row.cells.size(); ++i) {
+        const bool isProse = startsInLowerCase(row.cell(i)) && !startsInLowerCase(header.value(i));
+        if (row.cell(i).count(u' ') > (isProse ? 0 : maxSpaces))
+            return false;
+    }
+    return row.filledCount() >= entry.filledCount();
+}
+
 /// Returns the zone in a line such as `Time zone: Europe/Berlin` or `All times are in UTC`.
 QString statedZoneIn(const QList<CsvRow> &preamble)
 {
@@ -278,7 +291,11 @@ QString statedZoneIn(const QList<CsvRow> &preamble)
 class TableFinder
 {
 public:
-    explicit TableFinder(ReaderEdition &edition) : m_edition(edition) {}
+    TableFinder(ReaderEdition &edition, std::optional<bool> textStartsTable)
+        : m_edition(edition),
+          m_textStartsTable(textStartsTable)
+    {
+    }
 
     Result<CsvLayout> find(qsizetype rowCount, const RowReader &rowAt, QChar separator,
                            const Progress &progress)
@@ -302,6 +319,9 @@ public:
             appendFooter(m_pending);
 
         CsvLayout layout{.tables = {}, .entryRowCount = m_entryRowCount};
+        if (m_unclearRow)
+            layout.unclearRow = SkippedRow{m_unclearRow->line, SkippedRow::Reason::NotAnEntry,
+                                           m_unclearRow->excerpt(separator)};
         for (qsizetype i = 0; i < m_tables.size(); ++i) {
             const CsvTable &table = m_tables.at(i);
             if (layout.tables.isEmpty() && i + 1 < m_tables.size() && isSummaryOf(table, m_tables[i + 1])) {
@@ -393,7 +413,7 @@ private:
     }
 
     /// Distinguishes a new header from a remark, a damaged row and a repetition of the current header.
-    bool startsTable(TypedRows rows, size_t index) const
+    bool startsTable(TypedRows rows, size_t index)
     {
         const CsvRow &row = rows[index].row;
         const QStringList &current = m_tables.last().header;
@@ -409,9 +429,13 @@ private:
             }))
             return false;
         const CsvRow &next = rows.back().row;
-        const bool isRemark = rows.back().isEntry() && continuesColumns(next, m_lastEntry, current) &&
-                              !namesDate(row, next, current);
-        return !(isRemark && m_edition.corrects());
+        if (!rows.back().isEntry() || !continuesColumns(next, m_lastEntry, current) ||
+            namesDate(row, next, current))
+            return true;
+        const bool isUnclear = resemblesHeader(row, next, current);
+        if (isUnclear && !m_textStartsTable.has_value() && !m_unclearRow)
+            m_unclearRow = row;
+        return (isUnclear && m_textStartsTable.value_or(false)) || !m_edition.corrects();
     }
 
     /// Appends \p rows to the current table, up to the start of a table without dates.
@@ -437,6 +461,8 @@ private:
     }
 
     ReaderEdition &m_edition;
+    std::optional<bool> m_textStartsTable;
+    std::optional<CsvRow> m_unclearRow;
     QList<CsvTable> m_tables;
     CsvRow m_lastEntry;
     QList<qint32> m_otherRows;
@@ -447,17 +473,19 @@ private:
 } // namespace
 
 Result<CsvLayout> findTables(qsizetype rowCount, const RowReader &rowAt, QChar separator,
-                             ReaderEdition &edition, const Progress &progress)
+                             ReaderEdition &edition, std::optional<bool> textStartsTable,
+                             const Progress &progress)
 {
     QList<CsvRow> rows; // Owns some cells of the transposed rows.
     for (qsizetype i = 0; i < rowCount && rowCount <= importlimit::columns; ++i)
         rows += rowAt(i);
     const QList<CsvRow> days = transposeDays(rows);
     if (days.isEmpty())
-        return TableFinder(edition).find(rowCount, rowAt, separator, progress);
+        return TableFinder(edition, textStartsTable).find(rowCount, rowAt, separator, progress);
     TRY(checkLimit(ImportLimit::Columns, days.size()));
-    return TableFinder(edition).find(
-        days.size(), [&days](qsizetype i) { return days[i]; }, separator, progress);
+    return TableFinder(edition, textStartsTable)
+        .find(
+            days.size(), [&days](qsizetype i) { return days[i]; }, separator, progress);
 }
 
 /// Returns the start of \p text. It does not end within a quoted cell, whose lines would look like rows.

@@ -518,13 +518,14 @@ void DestinationPlanner::askForKind(const SourceField &source, const SeriesDesti
         (source.index > 0 && !source.values->canBeMeter()) || !isKindUnclear(rule.field, *source.values))
         return;
     const ImportTable &table = m_report.tables.at(source.column.table);
-    m_report.ask({ImportQuestion::Topic::Kind,
-                  tr("The numbers in the column “%1” (%2) could be the readings of a meter. What are they?")
-                      .arg(table.titleOf(rule.column), table.examplesOf(rule.column)),
-                  {{tr("Meter Readings"), columnChange(source.column, {.kind = TrackerKind::Meter})},
-                   {tr("Amounts That Add Up"), columnChange(source.column, {.kind = TrackerKind::Amount})},
-                   {tr("Measurements"), columnChange(source.column, {.kind = TrackerKind::Measurement})}},
-                  source.column.table});
+    m_report.ask(
+        {ImportQuestion::Topic::Kind,
+         tr("The numbers in the column “%1” (%2) could be the readings of a meter. Choose their kind.")
+             .arg(table.titleOf(rule.column), table.examplesOf(rule.column)),
+         {{tr("Meter Readings"), columnChange(source.column, {.kind = TrackerKind::Meter})},
+          {tr("Amounts That Add Up"), columnChange(source.column, {.kind = TrackerKind::Amount})},
+          {tr("Measurements"), columnChange(source.column, {.kind = TrackerKind::Measurement})}},
+         source.column.table});
 }
 
 /// Asks if consumption would become meter readings, or if meter readings would be added up.

@@ -47,14 +47,20 @@ bool isKindUnclear(const QString &name, const SeriesField &values)
 {
     static const QRegularExpression reading(
         uR"(reading| odo|stand |mileage|compteur|lectura|lettura|지침)"_s);
-    constexpr qint64 minRises = 3;
+    constexpr qint64 minRisesPerFall = 4;     // A replaced meter starts again.
+    constexpr qint64 minLargeValue = 100'000; // in thousandths
     const Phrase phrase(name);
     if (namesState(phrase) || phrase.has(Term::Steps) || values.isDuration || values.minimum < 0 ||
         (isUnit(values.unit) && !isUnitOfMeter(values.unit)))
         return false;
     if (suggestKind(name, values) == TrackerKind::Meter)
         return !phrase.words().contains(reading);
-    return values.canBeMeter() ? values.rises > 0 : values.falls == 0 && values.rises >= minRises;
+    qint64 minRises = 3;
+    if (values.canBeMeter() || phrase.words().contains(reading))
+        minRises = 1;
+    else if (values.minimum >= minLargeValue && (phrase.has(Term::Meter) || isUnitOfMeter(values.unit)))
+        minRises = 2;
+    return values.rises >= std::max(minRises, values.falls * minRisesPerFall);
 }
 
 bool areReadings(const SeriesField &values, const QString &header)

@@ -37,6 +37,7 @@ public:
     Result<std::vector<Part>> version3Parts(const Progress &progress) const;
     /// Returns the trackers that have received a table with the header of \p table.
     QList<RecordId> earlierDestinationsOf(const Table &table) const;
+    const ImportSource &source() const { return m_source; }
     const ImportOptions &options() const { return m_options; }
     /// Returns the destinations, with the changes that they need before they receive entries.
     const QHash<RecordId, Tracker> &trackers() const { return m_trackers; }

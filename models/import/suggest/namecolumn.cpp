@@ -26,6 +26,7 @@ void separateByName(TableMapping &mapping, ColumnRule &names, const MappedTracke
 {
     names.role = ColumnRole::Tracker;
     names.isOmittedNote = false;
+    names.words.clear();
     for (ColumnRule &rule : mapping.profile.columns) {
         if (isValueRole(rule.role))
             rule.series = trackerPlaceholder;
@@ -56,7 +57,8 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
         // A script can refer to a suggested series, such as "Dose (Alphazol)".
         const QString prefix = profile.series().constFirst().section(u'{', 0, 0);
         const bool mapsSeries = prefix.endsWith(u'(') && !options.trackers.keys().filter(prefix).isEmpty();
-        const bool hasSeveralNames = isSuggested && columns.at(chosen->column).texts.size() > 1;
+        const bool hasSeveralNames = mapping.choices.value(chosen->column).role ||
+                                     (isSuggested && columns.at(chosen->column).texts.size() > 1);
         if (namesAnyTracker || mapsSeries || !(hasSeveralNames || wasSeparated))
             return {};
         if (!headers.isEmpty())
@@ -66,28 +68,41 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
             separateByName(mapping, *chosen, {*known});
         return {};
     }
-    if (headers.isEmpty() || !isSuggested)
+    if (headers.isEmpty() || mapping.origin == TableMapping::Origin::Given)
         return {};
 
     const QRegularExpression nameHeader(headers, QRegularExpression::CaseInsensitiveOption);
     std::optional<ImportQuestion> question;
     for (ColumnRule &rule : profile.columns) {
         const ColumnSummary column = columns.value(rule.column);
-        if ((rule.role != ColumnRole::Note && !rule.isOmittedNote) ||
-            mapping.choices.value(rule.column).role || column.texts.size() < 2 ||
+        if ((rule.role != ColumnRole::Note && !rule.isOmittedNote) || column.filled == 0 ||
             column.maxLength > maximumTrackerNameCodePoints || column.isNamed({Term::Note}))
             continue;
-        if (column.name.name.contains(nameHeader) || trackerNamedIn(column, trackers)) {
+        const std::optional<Tracker> named = trackerNamedIn(column, trackers);
+        const bool hasNames = column.name.name.contains(nameHeader) || named;
+        const bool isChosen = mapping.choices.value(rule.column).role.has_value();
+        const bool hasSeveral = column.texts.size() > 1;
+        if (isSuggested && hasNames && hasSeveral && !isChosen) {
             separateByName(mapping, rule, destination);
             return {};
         }
-        if (question || column.filled < column.rowCount || column.texts.size() == column.filled)
+        // The words of the rule are the names that the user has left in the notes of this tracker.
+        const bool isKnown =
+            column.allTextsMatch([&rule](const QString &text) { return rule.words.contains(text); });
+        const bool namesOther =
+            hasNames && !isKnown &&
+            (hasSeveral || !rule.words.isEmpty() || (named && named->id != destination.tracker.id));
+        const bool repeatsTexts = isSuggested && hasSeveral && column.filled == column.rowCount &&
+                                  column.texts.size() < column.filled;
+        for (auto text = column.texts.keyBegin();
+             text != column.texts.keyEnd() && hasNames && (isSuggested || isChosen); ++text)
+            rule.words.insert(*text, std::nullopt);
+        if (question || isChosen || !(namesOther || repeatsTexts))
             continue;
         const ColumnIndex choice{index, rule.column};
         question = {ImportQuestion::Topic::Role,
-                    TableMapper::tr(
-                        "The column “%1” has texts such as “%2” and “%3”. Does each need its own tracker?")
-                        .arg(table.titleOf(rule.column), column.texts.firstKey(), column.texts.lastKey()),
+                    TableMapper::tr("The column “%1” has texts such as “%2”. Does each need its own tracker?")
+                        .arg(table.titleOf(rule.column), column.texts.keys().mid(0, 3).join(", "_L1)),
                     {{TableMapper::tr("Use Separate Trackers"), roleChange({{choice, ColumnRole::Tracker}})},
                      {TableMapper::tr("Keep as Notes"), roleChange({{choice, ColumnRole::Note}})}}};
     }

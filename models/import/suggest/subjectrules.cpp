@@ -64,7 +64,7 @@ std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const Import
         return {};
     }
     return ImportQuestion{ImportQuestion::Topic::Word,
-                          TableMapper::tr("What does a yes in the column “%1” (%2) mean?")
+                          TableMapper::tr("Choose the meaning of a yes in the column “%1” (%2).")
                               .arg(table.titleOf(column.column), table.examplesOf(column.column)),
                           {{field->name, columnChange(column, {.isOpposite = false})},
                            {TableMapper::tr("The Opposite of “%1”").arg(field->name),

@@ -1,6 +1,6 @@
 #pragma once
 
-// Applies the ImportRules with which a subject says what its columns mean.
+// Applies the ImportRules of a subject to the columns of a table.
 
 #include "models/import/suggest/tablemapper.h"
 
@@ -17,7 +17,7 @@ std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const Import
 /// Takes the usual sign of the amounts for spending if that is negative, and they fill a field for spending.
 void adoptSignOfSpending(TableMapping &mapping, const QList<ColumnSummary> &columns);
 
-/// Asks whether a word in a column of units, which is no known unit, stands for the currency of the
+/// Asks if a word in a column of units, which is no known unit, stands for the currency of the
 /// destination.
 std::optional<ImportQuestion> askAboutCurrencyName(const TableMapping &mapping, int table,
                                                    const QList<ColumnSummary> &columns);

@@ -168,6 +168,7 @@ void ImportOptions::apply(const ImportOptions &change)
     replaceIfSet(format.decimalPoint, change.format.decimalPoint);
     replaceIfSet(format.dateOrder, change.format.dateOrder);
     replaceUnlessNull(format.timeZone, change.format.timeZone);
+    replaceIfSet(textStartsTable, change.textStartsTable);
     for (const auto &[index, choice] : change.columns.asKeyValueRange())
         applyColumnChoice(*this, index, choice);
     for (const FieldChoice &choice : change.fields)

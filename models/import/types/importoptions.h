@@ -137,6 +137,7 @@ struct ImportOptions
     /// If true, all values get the opposite sign, and if false, they keep it. If unset, amounts follow the
     /// TrackerField::spendingSign of their destination.
     std::optional<bool> invertsSigns = {};
+    std::optional<bool> textStartsTable = {};    ///< a line that can be a remark or a header is a header
     std::optional<bool> mixesDecimalPoints = {}; ///< see ImportProfile::mixesDecimalPoints
     QString tracker = {};                        ///< the name of the tracker for all entries
     QString templateId = {};              ///< the TrackerTemplate for `tracker`, if that does not exist

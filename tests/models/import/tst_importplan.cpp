@@ -443,6 +443,13 @@ void TestImportPlan::appliesRule_data()
     row("rising values", "Date,Cellar\n2026-02-03,1200\n2026-02-10,1260\n", "question: kind");
     row("remark between rows", "Date,Value\n2026-02-03,1\n\nDay off,no scale\n2026-02-09,2\n",
         "02-03 : 1; 02-09 : 2; invalid: line 4");
+    row("remark or header", "Date,Weight\n2026-02-03,72\n\nWhen,Waist\n2026-02-09,82\n", "question: table");
+    row("readings that double", "Date,Electricity (kWh)\n2026-01-01,300\n2026-02-01,620\n2026-03-01,900\n",
+        "question: kind");
+    row("two meters",
+        "Date,Electricity (kWh)\n2026-01-01,12000\n2026-01-02,12350\n2026-01-03,12700\n2026-01-04,13000\n"
+        "2026-01-05,5\n2026-01-06,300\n2026-01-07,620\n",
+        "question: kind");
     row("second table", "Date,Mood\n2026-02-03,1\n2026-02-04,3\n\nDay,Pain\n2026-02-09,2\n",
         "02-03 Mood: 1; 02-04 Mood: 3; 02-09 Pain: 2");
     row("one sensor per file", "Date,Sensor,Temperature\n2026-02-03,Cellar,9\n",
