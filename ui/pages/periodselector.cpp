@@ -35,6 +35,16 @@ PeriodSelector::Length lengthOf(const Period &period)
     return period.range.isBounded() ? PeriodSelector::Custom : PeriodSelector::AllTime;
 }
 
+/// Returns the width of the longest title for a range of days, which is one that names two years.
+int widestRangeWidth(const QFontMetrics &metrics)
+{
+    int width = 0;
+    for (QDate day(2028, 1, 28); day.year() == 2028; day = day.addMonths(1))
+        width = std::max(
+            width, metrics.size(Qt::TextSingleLine, periodText({DateRange{day, day.addYears(1)}})).width());
+    return width;
+}
+
 } // namespace
 
 PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
@@ -237,9 +247,13 @@ void PeriodSelector::updateWidgets()
     m_titleButton->setFont(scaledFont(font(), 1, length == AllTime ? QFont::Normal : QFont::Bold));
     // A common width keeps the Previous button under the pointer while the user steps through the periods.
     const bool hasLongTitle = length == Week || m_period.isRolling || m_period.monthStartDay != 1;
-    const int titleLength = hasLongTitle ? 28 : 20;
-    const int titleWidth = fontMetrics().averageCharWidth() * titleLength;
-    m_titleButton->setMinimumWidth(std::max(titleWidth, m_titleButton->sizeHint().width()));
+    const QFontMetrics metrics = m_titleButton->fontMetrics();
+    const int textWidth = metrics.size(Qt::TextSingleLine, m_titleButton->text()).width();
+    const int padding = m_titleButton->sizeHint().width() - textWidth;
+    constexpr int shortTitleLength = 20;
+    const int titleWidth = hasLongTitle ? widestRangeWidth(metrics) + padding
+                                        : fontMetrics().averageCharWidth() * shortTitleLength;
+    m_titleButton->setMinimumWidth(std::max(titleWidth, textWidth + padding));
     m_titleButton->setHidden(length == Custom);
     m_fromEdit->setHidden(length != Custom);
     m_toEdit->setHidden(length != Custom);

@@ -48,6 +48,20 @@ private Q_SLOTS:
         QTEST(selector.period().range, "current");
     }
 
+    void keepsWidthWhileShifting()
+    {
+        using enum PeriodSelector::Length;
+        for (const int length : {Week, Month, Year, Last30Days, Last90Days, Last365Days}) {
+            PeriodSelector selector(m_clock);
+            setLength(selector, length);
+            const int width = selector.sizeHint().width();
+            for (int i = 0; i < 55; ++i) { // Passes a new year.
+                selector.shift(-1);
+                QCOMPARE(selector.sizeHint().width(), width);
+            }
+        }
+    }
+
     void showsDaysWithoutChangingPreferredLength_data()
     {
         QTest::addColumn<int>("length");
