@@ -196,8 +196,12 @@ add_library(daybook_importexport STATIC ${subject_store_sources}
   import/exports/version2export.cpp import/exports/version2export.h
   import/importer.cpp import/importer.h
   import/match/contentcomparison.cpp import/match/contentcomparison.h
+  import/match/contentmatcher.cpp import/match/contentmatcher.h
+  import/match/idmatcher.cpp import/match/idmatcher.h
+  import/match/importrows.cpp import/match/importrows.h
   import/match/rowids.cpp import/match/rowids.h
   import/match/rowmatcher.cpp import/match/rowmatcher.h
+  import/match/serieschecker.cpp import/match/serieschecker.h
   import/write/importhistory.cpp import/write/importhistory.h
   import/write/profilestore.cpp import/write/profilestore.h)
 find_package(Threads REQUIRED)
