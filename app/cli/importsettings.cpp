@@ -168,9 +168,12 @@ Result<ImportOptions> parsePlainSetting(const QString &name, const QString &text
         if (!isSupportedEncoding(change.format.encoding))
             return unexpected(u"an encoding such as utf-8, windows-1250 or shift_jis"_s, value);
     } else if (name == u"zone") {
-        change.format.timeZone = value;
-        if (!value.isEmpty() && !parseTimeZoneName(value).isValid())
-            return unexpected(u"a time zone such as UTC, +09:00 or Europe/Berlin"_s, value);
+        const QString abbreviation = ambiguousZoneName(value.section(u'=', 0, 0)).toString();
+        const QString zone = abbreviation.isEmpty() ? value : value.section(u'=', 1);
+        if (!value.isEmpty() && !parseTimeZoneName(zone).isValid())
+            return unexpected(u"a time zone such as UTC, +09:00, Europe/Berlin or CST=America/Chicago"_s,
+                              value);
+        (abbreviation.isEmpty() ? change.format.timeZone : change.format.zones[abbreviation]) = zone;
     } else if (name == u"currency") {
         change.currency = value == noValue ? QString() : canonicalUnit(value);
         if (value != noValue && (!isCurrency(value) || !currencyCandidates(value).isEmpty()))
@@ -274,6 +277,8 @@ QList<ImportSetting> settingsFor(const ImportOptions &change)
         addIfSet(name, nameOf(values, member));
     });
     addIfSet(u"zone"_s, change.format.timeZone);
+    for (const auto &[abbreviation, zone] : change.format.zones.asKeyValueRange())
+        addIfSet(u"zone"_s, abbreviation + u'=' + zone);
 
     addIfSet(u"template"_s, change.templateId);
     addIfSet(u"table"_s, change.tables.value(0));

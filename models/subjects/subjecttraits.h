@@ -45,6 +45,9 @@ struct ImportRules
     bool (*isSameEvent)(const Tracker &tracker, const EntryFields &row, const EntryFields &entry) = nullptr;
     /// If set, returns a translated notice about the \p times of the new rows, or an empty string.
     QString (*noticeFor)(const QList<EntryTime> &times) = nullptr;
+    /// A regular expression for the usual headers of the first field, ignoring case. If such a column goes to
+    /// a plain tracker, the import asks whether `nameHeaders` and `isZeroUnmeasured` apply.
+    QString valueHeaders = {};
     /// If not empty, each name in a column of a table, such as a drug, needs a tracker of its own. This
     /// regular expression matches the usual headers of that column, ignoring case.
     QString nameHeaders = {};

@@ -779,6 +779,17 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>The column %1 may have times as fractions of a day.</source>
+        <translation>%1 열의 값은 하루를 1로 한 시각일 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>ContentMatcher</name>
+    <message>
+        <source>%2, combined from %L1 entries</source>
+        <translation>%2, 기록 %L1개를 합침</translation>
+    </message>
 </context>
 <context>
     <name>DateTimeFormat</name>
@@ -2875,6 +2886,17 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     </message>
 </context>
 <context>
+    <name>IdMatcher</name>
+    <message>
+        <source>Line %1 withdraws the payment “%2”.</source>
+        <translation>%1번째 줄은 “%2” 결제를 취소합니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 replaces the payment “%2”.</source>
+        <translation>%1번째 줄은 “%2” 결제를 대체합니다.</translation>
+    </message>
+</context>
+<context>
     <name>ImportLimits</name>
     <message>
         <source>The file is larger than %L1 MB. Split it into smaller files.</source>
@@ -2994,6 +3016,13 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Which sign does spending have in the file? The amounts must get the signs of the tracker “%1”.</source>
         <translation>파일에서 지출의 부호는 무엇입니까? 금액의 부호를 트래커 “%1”에 맞춰야 합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>ImportRows</name>
+    <message>
+        <source>Line %1 has “%2”, and “%3” already has “%4”.</source>
+        <translation>%1행은 “%2”이고, “%3”에는 이미 “%4”이(가) 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5138,30 +5167,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>이 행 건너뛰기</translation>
     </message>
     <message>
-        <source>Line %1 has “%2”, and “%3” already has “%4”.</source>
-        <translation>%1행은 “%2”이고, “%3”에는 이미 “%4”이(가) 있습니다.</translation>
-    </message>
-    <message>
-        <source>Import Anyway</source>
-        <translation>그래도 가져오기</translation>
-    </message>
-    <message>
-        <source>Import Into “%1”</source>
-        <translation>“%1”(으)로 가져오기</translation>
-    </message>
-    <message>
-        <source>The values do not fit the tracker “%1”. %2</source>
-        <translation>값이 트래커 “%1”과(와) 맞지 않습니다. %2</translation>
-    </message>
-    <message>
-        <source>The File Has %1</source>
-        <translation>파일의 단위는 %1</translation>
-    </message>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>%1행: %2</translation>
-    </message>
-    <message>
         <source>The file has no pair %1. Preview the import to see the pairs.</source>
         <translation>파일에 %1번 짝이 없습니다. 가져오기 미리 보기에서 짝을 확인하세요.</translation>
     </message>
@@ -5174,30 +5179,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>짝 확정</translation>
     </message>
     <message>
-        <source>Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. Does the file use another scale?</source>
-        <translation>%1행의 평점은 %2이지만 “%3”의 척도는 1부터 %4까지의 정수입니다. 파일이 다른 척도를 사용합니까?</translation>
-    </message>
-    <message>
-        <source>Skip Ratings Outside the Scale</source>
-        <translation>척도를 벗어난 평점 건너뛰기</translation>
-    </message>
-    <message>
-        <source>Line %1 has the number %2, but “%3” is either checked or not.</source>
-        <translation>%1행의 숫자는 %2이지만 “%3”에는 체크 여부만 기록할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Skip Numbers Other Than 0 and 1</source>
-        <translation>0과 1 이외의 숫자 건너뛰기</translation>
-    </message>
-    <message>
-        <source>The tracker “%1” already has many values of “%2”.</source>
-        <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
-    </message>
-    <message>
-        <source>%2, combined from %L1 entries</source>
-        <translation>%2, 기록 %L1개를 합침</translation>
-    </message>
-    <message>
         <source>The file has no row %1. Preview the import to see the rows.</source>
         <translation>파일에 %1번 행이 없습니다. 가져오기를 미리 보고 행을 확인하세요.</translation>
     </message>
@@ -5208,14 +5189,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Row %1 has an entry already, which stays as it is.</source>
         <translation>%1번 행은 이미 기록이 있으며 그대로 유지됩니다.</translation>
-    </message>
-    <message>
-        <source>Line %1 withdraws the payment “%2”.</source>
-        <translation>%1행은 “%2” 결제를 취소합니다.</translation>
-    </message>
-    <message>
-        <source>Line %1 replaces the payment “%2”.</source>
-        <translation>%1행은 “%2” 결제를 대체합니다.</translation>
     </message>
 </context>
 <context>
@@ -5521,6 +5494,49 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Every day</source>
         <translation>매일</translation>
+    </message>
+</context>
+<context>
+    <name>SeriesChecker</name>
+    <message>
+        <source>Line %1 has the number %2, but “%3” is either checked or not.</source>
+        <translation>%1행의 숫자는 %2이지만 “%3”에는 체크 여부만 기록할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Skip Numbers Other Than 0 and 1</source>
+        <translation>0과 1 이외의 숫자 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. Does the file use another scale?</source>
+        <translation>%1행의 평점은 %2이지만 “%3”의 척도는 1부터 %4까지의 정수입니다. 파일이 다른 척도를 사용합니까?</translation>
+    </message>
+    <message>
+        <source>Skip Ratings Outside the Scale</source>
+        <translation>척도를 벗어난 평점 건너뛰기</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” already has many values of “%2”.</source>
+        <translation>트래커 “%1”에 “%2”의 값이 이미 많이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Import Into “%1”</source>
+        <translation>“%1”(으)로 가져오기</translation>
+    </message>
+    <message>
+        <source>Import Anyway</source>
+        <translation>그래도 가져오기</translation>
+    </message>
+    <message>
+        <source>The values do not fit the tracker “%1”. %2</source>
+        <translation>값이 트래커 “%1”과(와) 맞지 않습니다. %2</translation>
+    </message>
+    <message>
+        <source>The File Has %1</source>
+        <translation>파일의 단위는 %1</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
     </message>
 </context>
 <context>
@@ -5923,6 +5939,18 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>Choose the meaning of a yes in the column “%1” (%2).</source>
         <translation>“%1” 열(%2)에서 예가 뜻하는 것을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Line %1 has 0 in the column “%2”. Does that mean that nothing was measured?</source>
+        <translation>%1번째 줄의 “%2” 열이 0입니다. 측정하지 않았다는 뜻입니까?</translation>
+    </message>
+    <message>
+        <source>Not Measured</source>
+        <translation>측정 안 함</translation>
+    </message>
+    <message>
+        <source>Count as 0</source>
+        <translation>0으로 계산</translation>
     </message>
 </context>
 <context>

@@ -40,6 +40,35 @@ private Q_SLOTS:
             B: list Waist --json => 83.*82
             A exits 4: import FOLDER/1.csv --accept --set text-lines=remark => added: 4,
             A: list Pulse --json => 83.*82.*71.*72)x");
+        row("a second table has no name for its dates", R"x(
+            file 1.csv: Date,Pulse|2026-02-03,72|2026-02-04,71||,Waist|2026-02-09,82|2026-02-10,83
+            file 2.csv: Date,Steps|2026-02-03,7200||,on holiday|2026-02-09,8200
+            B exits 2: import FOLDER/1.csv --accept => ,Waist.*Nothing was imported.*text-lines=header
+            B: import FOLDER/1.csv --accept --set text-lines=header => added: 4,
+            B: list Waist --json => 83.*82
+            B: import FOLDER/2.csv --accept => added: 2,)x");
+        row("a header excludes UTC", R"x(
+            file 1.csv: Time (not UTC),Pulse|2026-02-03 08:00,72
+            file 2.csv: Times are local and not in UTC||Time,Waist|2026-02-04 09:00,82
+            file 3.csv: Time (UTC),Steps|2026-02-03 08:00,7200
+            B: import FOLDER/1.csv --accept => ^added: 1,(?!.*converted to local)
+            B: import FOLDER/2.csv --accept => ^added: 1,(?!.*converted to local)
+            B: import FOLDER/3.csv --accept => ^added: 1,.*converted to local)x");
+        row("each abbreviation has its own zone", R"x(
+            file 1.csv: Time,Pulse|2026-02-03 08:00 CST,72|2026-02-09 08:00 IST,71|2026-02-11 08:00,70
+            file 2.csv: Time,Pulse|2025-07-03 08:00 CDT,69|2025-07-09 08:00 AST,68
+            B exits 2: import FOLDER/1.csv --accept --set zone=CST=America/Chicago => --set zone=IST=Asia/Kolkata
+            B: import FOLDER/1.csv --accept --set zone=CST=America/Chicago --set zone=IST=Asia/Kolkata
+            B: list --json => 02-11T08:00:00(?!-06|\+05:30).*02-09T08:00:00\+05:30.*02-03T08:00:00-06:00
+            B exits 2: import FOLDER/2.csv => .AST. stand for
+            B: import FOLDER/2.csv --accept --set zone=AST=Asia/Riyadh
+            B: list --json => 07-09T08:00:00\+03:00.*07-03T08:00:00-05:00)x");
+        row("times are fractions of a day", R"x(
+            file 1.csv: Date,Time,Pulse|2026-02-03,0.3125,72|2026-02-04,0.354,71|2026-02-05,0.25,70
+            B exits 2: import FOLDER/1.csv --accept => fractions of a day.*--role 2=time-of-day
+            B: import FOLDER/1.csv --accept --role 2=time-of-day => added: 3,
+            B: list --json => 02-05T06:00:00.*02-04T08:30:00.*02-03T07:30:00
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
         row("a bank corrects and withdraws payments", R"x(
             sign in B
             A: import CASES/ofx-original.ofx --template money --accept => added: 2,
@@ -102,6 +131,30 @@ private Q_SLOTS:
             B: import CASES/sleep-unmeasured-nights.csv --template sleep --accept --field Duration=2 => added: 3,.*line 3: no values
             B: import FOLDER/1.csv --tracker Sleep --accept => added: 1,
             B: stats Sleep => overall 4 7:00 )x");
+        row("an unmeasured night goes to a plain tracker", R"x(
+            file 1.csv: Date,Sleep|2026-03-01,7:10|2026-03-02,0:00|2026-03-03,6:50
+            file 2.csv: Date,Sleep|2026-03-04,0:00|2026-03-05,7:00
+            B exits 2: import FOLDER/1.csv --accept => Line 3 has 0.*word=2:0=none.*word=2:0=0
+            B: import FOLDER/1.csv --accept --set word=2:0=none => added: 2,
+            B: import FOLDER/2.csv => added: 1,
+            B: stats Sleep => overall 3 7:00 6:50
+            A: import FOLDER/1.csv --accept --set word=2:0=0 => added: 3,
+            A: stats Sleep => overall 3 4:40 0:00)x");
+        row("the start of a night has two columns", R"x(
+            file 1.csv: Date,Bedtime,Duration|2026-03-02,00:30,7:00|2026-03-02,23:00,8:00
+            file 2.csv: Day,Bedtime,Duration|2026-03-10,23:00,8:00|2026-03-11,00:30,7:00
+            B: import FOLDER/1.csv --accept --template sleep => added: 2,
+            B: list --json => 03-03T07:00:00.*03-02T07:30:00
+            A: import FOLDER/2.csv --accept --template sleep => added: 2,
+            A: list --json => "date": "2026-03-11".*25200.*"date": "2026-03-10".*28800)x");
+        row("drugs go to a plain tracker", R"x(
+            file 1.csv: Date,Medication,Dose|2026-02-13,Aspirin,100|2026-02-14,Ibuprofen,400|2026-02-15,Aspirin,100
+            B exits 2: import FOLDER/1.csv --accept => Aspirin, Ibuprofen.*own tracker.*--role 2=tracker
+            B: import FOLDER/1.csv --accept --role 2=tracker => added: 3,.*Dose .Aspirin..: 2 entries.*Dose .Ibuprofen..: 1 entry
+            A: tracker add Pills
+            A: import FOLDER/1.csv --accept --tracker Pills --field Value=3 --role 2=tracker => added: 3,.*Pills .Aspirin..: 2 entries
+            A: import FOLDER/1.csv --accept --tracker Pills --field Value=3 --role 2=tracker => added: 0, changed: 0, duplicates: 3,
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
         row("a filled tank is the opposite of Not full", R"x(
             file 1.csv: Date,Odometer (km),Fuel (L),Cost,Brim|2026-01-14,1000,38,60,x|2026-01-27,1500,10,17,|2026-02-13,1800,42,71,x
             AB: tracker add Car --template car

@@ -89,10 +89,14 @@ private:
         choice(u"decimal"_s, format.decimalPoint, orUnset(namedDecimalPoints()));
         choice(u"dates"_s, format.dateOrder, orUnset(namedDateOrders()));
         member(u"zone"_s, format.timeZone);
+        member(u"zones"_s, format.zones);
         if (!encoding.isEmpty() && !isSupportedEncoding(format.encoding))
             reject(u"encoding"_s);
         if (!format.timeZone.isEmpty() && !parseTimeZoneName(format.timeZone).isValid())
             reject(u"zone"_s);
+        if (!std::ranges::all_of(format.zones,
+                                 [](const QString &name) { return parseTimeZoneName(name).isValid(); }))
+            reject(u"zones"_s);
     }
 
     void describe(ColumnRule &rule)
@@ -198,11 +202,12 @@ private:
     }
     static QJsonValue toJson(const RecordId &id) { return id.toString(); }
     static QJsonValue toJson(Decimal number) { return double(number.thousandths()) / 1000; }
-    static QJsonValue toJson(const WordMap &words)
+    template<typename T>
+    static QJsonValue toJson(const QMap<QString, T> &words)
     {
         QJsonObject object;
-        for (const auto &[word, number] : words.asKeyValueRange())
-            object.insert(word, toJson(number));
+        for (const auto &[word, meaning] : words.asKeyValueRange())
+            object.insert(word, toJson(meaning));
         return object;
     }
     template<typename T>
@@ -250,7 +255,8 @@ private:
             return fromJson(element, texts.emplaceBack());
         });
     }
-    static bool fromJson(const QJsonValue &json, WordMap &words)
+    template<typename T>
+    static bool fromJson(const QJsonValue &json, QMap<QString, T> &words)
     {
         const QJsonObject object = json.toObject();
         return json.isObject() && std::ranges::all_of(object.keys(), [&](const QString &word) {

@@ -84,6 +84,7 @@ struct ImportProfile
     CsvFormat format = {};
     int year = 0; ///< see ImportOptions::year; applies to one file, and is not part of the JSON
     NumberDates numberDates = NumberDates::None; ///< likewise
+    bool hasDayFractions = false;                ///< likewise; see ParsedDateTime::parseDayFraction()
     /// If true, a value that is invalid with the decimal point of `format` is read with the other one. If it
     /// is unset, such a value is a question.
     std::optional<bool> mixesDecimalPoints = {};

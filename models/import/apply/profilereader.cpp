@@ -39,6 +39,7 @@ ImportOptions wordChange(ColumnIndex column, const QString &word, std::optional<
 ImportProfile identityProfileOf(ImportProfile profile)
 {
     profile.columns = profile.identity;
+    profile.hasDayFractions = false;
     return profile;
 }
 
@@ -186,11 +187,14 @@ Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, con
         notices += tr("An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.")
                        .arg(m_unmatchedQuoteLines.first())
                        .arg(m_unmatchedQuoteLines.size());
-    if (const QStringView zone = m_times.front().unclearZone(); !zone.isEmpty()) {
+    for (const TimeReader &times : m_times) {
+        const QString zone = times.unclearZone().toString();
+        if (zone.isEmpty())
+            continue;
         ImportQuestion question{
             ImportQuestion::Topic::Zone, tr("Which time zone does “%1” stand for?").arg(zone), {}, m_index};
         for (const QStringList names = zonesAbbreviatedAs(zone); const QString &name : names)
-            question.answers.append({name, {.format = {.timeZone = name}}});
+            question.answers.append({name, {.format = {.zones = {{zone, name}}}}});
         report.ask(question);
     }
     if (std::ranges::any_of(m_times, &TimeReader::hasPassedMidnight))

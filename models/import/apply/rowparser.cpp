@@ -40,8 +40,8 @@ std::optional<Milliseconds> timeBetween(QStringView start, QStringView end, cons
     if (!from->hasDate || !to->hasDate)
         return (*to->timeOfDay - *from->timeOfDay + 24h) % 24h;
     const auto instantOf = [&format](const ParsedDateTime &time) {
-        QTimeZone zone =
-            format.timeZone.isEmpty() ? QTimeZone::systemTimeZone() : parseTimeZoneName(format.timeZone);
+        const QString name = format.zoneFor(time.ambiguousZone);
+        QTimeZone zone = name.isEmpty() ? QTimeZone::systemTimeZone() : parseTimeZoneName(name);
         if (time.utcOffset)
             zone = QTimeZone(int(std::chrono::seconds(*time.utcOffset).count()));
         const QDate date = time.date(format.dateOrder.value_or(DateOrder::YearFirst));

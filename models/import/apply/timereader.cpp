@@ -101,6 +101,8 @@ QString TimeReader::composeDate(const CsvRow &row) const
 std::optional<ParsedDateTime> TimeReader::parseTimeOfDay(const CsvRow &row) const
 {
     const QStringView text = cell(row, m_timeOfDay);
+    if (m_profile.hasDayFractions)
+        return ParsedDateTime::parseDayFraction(text);
     if (m_minute >= 0) {
         const QString minute = cell(row, m_minute).toString().rightJustified(2, u'0');
         if (const auto time = ParsedDateTime::parse(u"%1:%2"_s.arg(text, minute)); time && time->timeOfDay)
@@ -183,10 +185,12 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
     QString rowZone = ambiguous.isEmpty() ? cell(row, m_zone).toString() : QString();
     if (parsed->utcOffset && !zoneNamed(rowZone)) // The zone only selects the offset that is shown.
         rowZone.clear();
-    const QString &writtenZone = m_profile.format.timeZone.isEmpty() ? rowZone : m_profile.format.timeZone;
+    const QStringView abbreviation = ambiguous.isEmpty() ? parsed->ambiguousZone : ambiguous;
+    const QString chosenZone = m_profile.format.zoneFor(abbreviation);
+    const QString &writtenZone = chosenZone.isEmpty() ? rowZone : chosenZone;
     if (!zoneNamed(rowZone) || !zoneNamed(writtenZone))
         return {};
-    const QStringView abbreviation = ambiguous.isEmpty() ? parsed->ambiguousZone : ambiguous;
+
     if (writtenZone.isEmpty() && !abbreviation.isEmpty() &&
         std::exchange(m_checkedZone, abbreviation) != abbreviation &&
         QTimeZone::systemTimeZone().abbreviation(toUtcDateTime(clockTime)) != abbreviation)

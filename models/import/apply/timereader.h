@@ -36,14 +36,15 @@ public:
             return m_timeOfDay;
         return dateColumn();
     }
-    /// Returns true if \p other reads the date and the time of day from the same columns.
+    /// Returns true if \p other reads the date and the time of day from the same columns, in the same way.
     bool hasSameColumns(const TimeReader &other) const
     {
-        return dateColumn() == other.dateColumn() && m_timeOfDay == other.m_timeOfDay;
+        return dateColumn() == other.dateColumn() && m_timeOfDay == other.m_timeOfDay &&
+               m_profile.hasDayFractions == other.m_profile.hasDayFractions;
     }
     bool hasPassedMidnight() const { return m_hasPassedMidnight; }
     bool hasConvertedUtc() const { return m_hasConvertedUtc; }
-    /// Returns an ambiguousZoneName() in the rows that is not the abbreviation of the local zone.
+    /// Returns an ambiguousZoneName() in the rows that neither the profile nor the local zone explains.
     QStringView unclearZone() const { return m_unclearZone; }
 
 private:

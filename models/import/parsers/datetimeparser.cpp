@@ -386,6 +386,20 @@ std::optional<ParsedDateTime> ParsedDateTime::parseSixDigits(QStringView text)
                           .hasDate = true};
 }
 
+std::optional<ParsedDateTime> ParsedDateTime::parseDayFraction(QStringView text)
+{
+    bool isNumber = false;
+    const double number = text.toString().replace(u',', u'.').toDouble(&isNumber);
+    if (!isNumber || !(number >= 0 && number < 1))
+        return std::nullopt;
+    // The time is rounded to the minute if the digits allow that, so 0.354 is 08:30.
+    const double precision = std::max(86'400 / std::pow(10.0, text.size() - 2), 1.0);
+    const double exact = number * 86'400;
+    const qint64 wholeMinutes = qRound64(exact / 60) * 60;
+    const bool isWhole = std::abs(double(wholeMinutes) - exact) <= precision / 2;
+    return ParsedDateTime{.timeOfDay = std::chrono::seconds(isWhole ? wholeMinutes : qRound64(exact))};
+}
+
 std::optional<ParsedDateTime> ParsedDateTime::parseNumericTime(QStringView text)
 {
     static const QRegularExpression pattern(uR"(^(\d\d?)(?:[.,]?(\d\d)(?:\.?(\d\d))?)?(\s*\p{L}.*)?$)"_s);
@@ -445,6 +459,15 @@ QStringList zonesAbbreviatedAs(QStringView abbreviation)
     const auto *found =
         std::ranges::find(ambiguousZones, abbreviation, &std::pair<QStringView, QStringView>::first);
     return found == std::end(ambiguousZones) ? QStringList() : found->second.toString().split(u' ');
+}
+
+bool deniesUtc(const QString &text)
+{
+    static const QRegularExpression denial(
+        uR"((?<!\p{L})(not?|non|nicht|keine?|pas|não|niet|instead of|statt|converted from)[ _-]+((in|en|em) )?(UTC|GMT))"
+        uR"(|(UTC|GMT)\S* ?아[님닌니])"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return text.contains(denial);
 }
 
 QTimeZone parseTimeZoneName(QStringView text)

@@ -49,6 +49,8 @@ struct ParsedDateTime
     static std::optional<ParsedDateTime> parseSixDigits(QStringView text);
     /// Parses a time of day that is also a number: `7.45`, `0745`, `074500`, or the hour alone.
     static std::optional<ParsedDateTime> parseNumericTime(QStringView text);
+    /// Parses a spreadsheet's time of day, such as 0.75 for 18:00.
+    static std::optional<ParsedDateTime> parseDayFraction(QStringView text);
 
     /// Returns the date, or a null date if the components are invalid in \p order.
     QDate date(DateOrder order) const;
@@ -70,5 +72,7 @@ QStringList zonesAbbreviatedAs(QStringView abbreviation);
 /// Returns the zone for an IANA name such as `Europe/Berlin`, or for text that parseUtcOffset() accepts.
 /// Otherwise, the result is invalid.
 QTimeZone parseTimeZoneName(QStringView text);
+/// Returns true if \p text names UTC only to exclude it, as in `Time (not UTC)`.
+bool deniesUtc(const QString &text);
 
 } // namespace daybook

@@ -275,7 +275,9 @@ bool resemblesHeader(const CsvRow &row, const CsvRow &entry, const QStringList &
         if (row.cell(i).count(u' ') > (isProse ? 0 : maxSpaces))
             return false;
     }
-    return row.filledCount() >= entry.filledCount();
+    // The column of the dates needs no name.
+    const bool omitsDateName = row.cell(0).isEmpty() && typeOf({entry.line, {entry.cell(0)}}, 0).hasDate;
+    return row.filledCount() + (omitsDateName ? 1 : 0) >= entry.filledCount();
 }
 
 /// Returns the zone in a line such as `Time zone: Europe/Berlin` or `All times are in UTC`.
@@ -284,7 +286,10 @@ QString statedZoneIn(const QList<CsvRow> &preamble)
     static const QRegularExpression utc(uR"(\A\D*\b(UTC|GMT)\b\D*\z)"_s);
     const QString zone =
         findStated(preamble, Term::Zone, [](QStringView text) { return parseTimeZoneName(text).isValid(); });
-    const auto namesUtc = [](const CsvRow &row) { return row.excerpt(u' ').contains(utc); };
+    const auto namesUtc = [](const CsvRow &row) {
+        const QString text = row.excerpt(u' ');
+        return text.contains(utc) && !deniesUtc(text);
+    };
     return zone.isEmpty() && std::ranges::any_of(preamble, namesUtc) ? u"UTC"_s : zone;
 }
 
@@ -418,7 +423,7 @@ private:
         const CsvRow &row = rows[index].row;
         const QStringList &current = m_tables.last().header;
         if (!rows[index].canBeHeader() || (rows[index].hasTimeOfDay && row.cell(0) != current.value(0)) ||
-            row.filledCount() < 2 || cellTexts(row) == current)
+            cellTexts(row) == current)
             return false;
         // A remark such as "Continued" does not reach the columns of the numbers.
         if (index + 1 < rows.size() && rows[index + 1].isEntry() && !namesNumber(row, rows[index + 1].row))
@@ -429,13 +434,25 @@ private:
             }))
             return false;
         const CsvRow &next = rows.back().row;
+        if (row.filledCount() < 2) {
+            const bool canBeHeader =
+                row.cell(0).isEmpty() && rows.back().isEntry() && index + 2 == rows.size();
+            return canBeHeader && resemblesHeader(row, next, current) && isChosenAsHeader(row) &&
+                   m_edition.corrects();
+        }
         if (!rows.back().isEntry() || !continuesColumns(next, m_lastEntry, current) ||
             namesDate(row, next, current))
             return true;
-        const bool isUnclear = resemblesHeader(row, next, current);
-        if (isUnclear && !m_textStartsTable.has_value() && !m_unclearRow)
+        return (resemblesHeader(row, next, current) && isChosenAsHeader(row)) || !m_edition.corrects();
+    }
+
+    /// Returns the user's decision on \p row, which can be a remark or a header. Without one, the import
+    /// asks.
+    bool isChosenAsHeader(const CsvRow &row)
+    {
+        if (!m_textStartsTable.has_value() && !m_unclearRow)
             m_unclearRow = row;
-        return (isUnclear && m_textStartsTable.value_or(false)) || !m_edition.corrects();
+        return m_textStartsTable.value_or(false);
     }
 
     /// Appends \p rows to the current table, up to the start of a table without dates.

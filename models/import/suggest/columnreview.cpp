@@ -1,6 +1,7 @@
 #include "models/import/suggest/columnreview.h"
 
 #include "models/import/read/table.h"
+#include "models/import/suggest/notation.h"
 
 #include <QRegularExpression>
 
@@ -169,6 +170,10 @@ std::optional<ImportQuestion> ColumnReview::question(const ImportProfile &profil
         const ColumnSummary &column = m_columns[rule.column];
         if (corrected.contains(rule.column) || namesTrackers(m_columns))
             continue;
+        if (rule.describesValue() && column.isNamed({Term::TimeOfDay}) && column.unit.isEmpty() &&
+            !profile.find(TimeOfDay) && m_columns.size() > 2 && hasDayFractions(column))
+            return roleQuestion(rule.column, tr("The column %1 may have times as fractions of a day."),
+                                {TimeOfDay, rule.role});
         if (rule.role == Value && rule.key.isEmpty() && valueCount > 1 && mayNumberRows(column))
             return roleQuestion(rule.column, tr("The column %1 may only number the rows."), {Ignored, Value});
         if (rule.role == Tracker && hasCodesOrInitials(column))

@@ -1,5 +1,6 @@
 #include "models/import/suggest/namecolumn.h"
 
+#include "models/import/suggest/subjectrules.h"
 #include "models/subjects/subject.h"
 
 #include <QRegularExpression>
@@ -35,6 +36,33 @@ void separateByName(TableMapping &mapping, ColumnRule &names, const MappedTracke
     mapping.hasTrackerPerName = true;
 }
 
+ImportQuestion nameQuestion(const Table &table, ColumnIndex index, const ColumnSummary &column)
+{
+    return {ImportQuestion::Topic::Role,
+            TableMapper::tr("The column “%1” has texts such as “%2”. Does each need its own tracker?")
+                .arg(table.titleOf(index.column), column.texts.keys().mid(0, 3).join(", "_L1)),
+            {{TableMapper::tr("Use Separate Trackers"), roleChange({{index, ColumnRole::Tracker}})},
+             {TableMapper::tr("Keep as Notes"), roleChange({{index, ColumnRole::Note}})}}};
+}
+
+/// Asks about a column with several names, if only the headers suggest the subject.
+std::optional<ImportQuestion> askAboutSuspectedNames(const TableMapping &mapping, const Table &table,
+                                                     int index, const QList<ColumnSummary> &columns)
+{
+    for (const QList<ImportRules> suspected = suspectedRules(mapping, table);
+         const ImportRules &rules : suspected) {
+        const QRegularExpression header(rules.nameHeaders, QRegularExpression::CaseInsensitiveOption);
+        for (const ColumnRule &rule : mapping.profile.columns) {
+            const ColumnSummary &column = columns.at(rule.column);
+            if ((rule.role == ColumnRole::Note || rule.isOmittedNote) && !rules.nameHeaders.isEmpty() &&
+                column.name.name.contains(header) && column.texts.size() > 1 &&
+                !mapping.choices.value(rule.column).role)
+                return nameQuestion(table, {index, rule.column}, column);
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table &table, int index,
@@ -68,10 +96,12 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
             separateByName(mapping, *chosen, {*known});
         return {};
     }
-    if (headers.isEmpty() || mapping.origin == TableMapping::Origin::Given)
+    if (mapping.origin == TableMapping::Origin::Given)
         return {};
+    if (headers.isEmpty())
+        return isSuggested ? askAboutSuspectedNames(mapping, table, index, columns) : std::nullopt;
 
-    const QRegularExpression nameHeader(headers, QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpression nameHeader(headers + "|name"_L1, QRegularExpression::CaseInsensitiveOption);
     std::optional<ImportQuestion> question;
     for (ColumnRule &rule : profile.columns) {
         const ColumnSummary column = columns.value(rule.column);
@@ -99,14 +129,24 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
             rule.words.insert(*text, std::nullopt);
         if (question || isChosen || !(namesOther || repeatsTexts))
             continue;
-        const ColumnIndex choice{index, rule.column};
-        question = {ImportQuestion::Topic::Role,
-                    TableMapper::tr("The column “%1” has texts such as “%2”. Does each need its own tracker?")
-                        .arg(table.titleOf(rule.column), column.texts.keys().mid(0, 3).join(", "_L1)),
-                    {{TableMapper::tr("Use Separate Trackers"), roleChange({{choice, ColumnRole::Tracker}})},
-                     {TableMapper::tr("Keep as Notes"), roleChange({{choice, ColumnRole::Note}})}}};
+        question = nameQuestion(table, {index, rule.column}, column);
     }
     return question;
+}
+
+void separateByChosenColumn(TableMapping &mapping)
+{
+    if (!mapping.profile.find(ColumnRole::Tracker))
+        return;
+    for (ColumnRule &rule : mapping.profile.columns) {
+        if (!isValueRole(rule.role) || rule.series.contains(trackerPlaceholder))
+            continue;
+        const QString chosen = mapping.trackers.value(rule.series).tracker.name;
+        const QString name = chosen.isEmpty() ? rule.series : chosen;
+        rule.series =
+            name.isEmpty() ? QString(trackerPlaceholder) : u"%1 (%2)"_s.arg(name, trackerPlaceholder);
+        rule.trackerId = {};
+    }
 }
 
 } // namespace daybook

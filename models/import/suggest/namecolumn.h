@@ -13,4 +13,8 @@ std::optional<ImportQuestion> applyNameColumn(TableMapping &mapping, const Table
                                               const QList<ColumnSummary> &columns,
                                               const TrackerList &trackers, const ImportOptions &options);
 
+/// Gives each name in a Tracker column that the user has selected a series such as `Dose (Aspirin)`, unless
+/// applyNameColumn() has separated the names.
+void separateByChosenColumn(TableMapping &mapping);
+
 } // namespace daybook

@@ -119,8 +119,10 @@ ImportQuestion yearQuestion(QDate today)
 QString statedZone(const Table &table, const ImportProfile &profile)
 {
     for (const ColumnRole role : {ColumnRole::TimeOfDay, ColumnRole::Time}) {
-        if (const QString zone = zoneInColumnName(table.header.value(columnWith(profile, role)));
-            !zone.isEmpty())
+        const QString name = table.header.value(columnWith(profile, role));
+        if (deniesUtc(name)) // A saved profile can have taken its zone from this name.
+            return profile.format.timeZone == zoneInColumnName(name) ? QString() : profile.format.timeZone;
+        if (const QString zone = zoneInColumnName(name); !zone.isEmpty())
             return zone;
     }
     return table.zone.isEmpty() || profile.find(ColumnRole::Zone) ? profile.format.timeZone : table.zone;
@@ -144,6 +146,15 @@ QList<RowFilter> findFailedPayments(const Table &table, const QList<ColumnSummar
 
 } // namespace
 
+bool hasDayFractions(const ColumnSummary &column)
+{
+    // A number such as 0.45 can also be 45 minutes after midnight.
+    static const QRegularExpression clockTime(uR"(\A0([.,][0-5]\d)?\z)"_s);
+    return column.filled > 0 && column.allTextsMatch([](const QString &text) {
+        return ParsedDateTime::parseDayFraction(text).has_value();
+    }) && !column.allTextsMatch([](const QString &text) { return text.contains(clockTime); });
+}
+
 std::optional<ImportQuestion> detectNotation(const Table &table, const QList<ColumnSummary> &columns,
                                              const CsvFormat &chosen, QDate today, ImportProfile &profile)
 {
@@ -154,6 +165,9 @@ std::optional<ImportQuestion> detectNotation(const Table &table, const QList<Col
     profile.missing.removeDuplicates();
     CsvFormat &format = profile.format;
     format.timeZone = chosen.timeZone.isEmpty() ? statedZone(table, profile) : chosen.timeZone;
+    format.zones.insert(chosen.zones);
+    const ColumnSummary times = columns.value(columnWith(profile, ColumnRole::TimeOfDay));
+    profile.hasDayFractions = hasDayFractions(times);
 
     const ColumnSummary dates = columns.value(columnWith(profile, ColumnRole::Time));
     using enum ImportProfile::NumberDates;

@@ -23,4 +23,7 @@ QList<RowFilter> findOtherRows(const Table &table, const QList<ColumnSummary> &c
 /// \p profile must have its notation and its filters.
 void suggestInheritedDates(const Table &table, const QList<ColumnSummary> &columns, ImportProfile &profile);
 
+/// Returns true if \p column can have a spreadsheet's times of day, such as 0.75 for 18:00.
+bool hasDayFractions(const ColumnSummary &column);
+
 } // namespace daybook

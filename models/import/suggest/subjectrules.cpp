@@ -1,5 +1,6 @@
 #include "models/import/suggest/subjectrules.h"
 
+#include "models/import/suggest/profileeditor.h"
 #include "models/subjects/subject.h"
 
 #include <QRegularExpression>
@@ -25,6 +26,56 @@ WordMap wordsForTicks(const ColumnSummary &cells, bool isOpposite)
     if (isOpposite && !words.values().contains(markFor(false))) // An empty cell is the only way to say no.
         words[{}] = markFor(false);
     return words;
+}
+
+bool isNamedLikeStart(const ColumnSummary &column)
+{
+    static const QRegularExpression start(uR"(start|begin|\bfrom\b|bed|onset|시작|취침)"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    return column.name.name.contains(start);
+}
+
+/// Returns true if adjacent rows have the same cell in the column \p date, and times at both ends of the day
+/// in the column \p bedtime.
+bool startsTwoNightsOnOneDay(const Table &table, int date, int bedtime)
+{
+    constexpr std::chrono::hours minDistance(18);
+    const auto timeIn = [bedtime](const CsvRow &row) {
+        return ParsedDateTime::parse(row.cell(bedtime)).value_or(ParsedDateTime()).timeOfDay;
+    };
+    for (qsizetype i = 1; i < table.rowCount(); ++i) {
+        const CsvRow above = table.row(i - 1);
+        const CsvRow row = table.row(i);
+        if (row.cell(date) != above.cell(date))
+            continue;
+        if (const auto first = timeIn(above), second = timeIn(row);
+            first && second && abs(*first - *second) >= minDistance)
+            return true;
+    }
+    return false;
+}
+
+/// Returns the column with the time of day at which each night begins on the day in the column \p date, or
+/// -1.
+///
+/// A time in the evening can also be when the user has noted the previous night. In a diary with one row per
+/// date, the user has already chosen the day of each night.
+int findBedtime(const TableMapping &mapping, const Table &table, const QList<ColumnSummary> &columns,
+                int date)
+{
+    const ColumnRule *selected = mapping.profile.find(ColumnRole::TimeOfDay);
+    const ColumnSummary &dates = columns.at(date);
+    if (!selected && dates.timedDates > 0)
+        return isNamedLikeStart(dates) && !dates.isMostly(dates.morningDates) ? date : -1;
+    const QList<ColumnRole> roles = mapping.profile.roles(columns.size());
+    for (int i = 0; i < columns.size(); ++i) {
+        const bool isAvailable = selected ? i == selected->column
+                                          : roles[i] == ColumnRole::Ignored && !mapping.choices.value(i).role;
+        if (isAvailable && columns[i].eveningTimes > 0 && isNamedLikeStart(columns[i]) &&
+            (isNamedLikeStart(dates) || startsTwoNightsOnOneDay(table, date, i)))
+            return i;
+    }
+    return -1;
 }
 
 } // namespace
@@ -105,6 +156,78 @@ std::optional<ImportQuestion> askAboutCurrencyName(const TableMapping &mapping, 
                 {{field->unit, roleChange({{{table, unit.column}, ColumnRole::Ignored}})},
                  {TableMapper::tr("Another One"), roleChange({{{table, unit.column}, ColumnRole::Unit}})}}};
         }
+    }
+    return {};
+}
+
+bool dateByWaking(ImportProfile &profile, const Table &table, const QList<ColumnSummary> &columns)
+{
+    const ColumnRule *time = profile.find(ColumnRole::Time);
+    const auto isMorning = [](const ColumnSummary &column) { return column.isMostly(column.morningDates); };
+    const auto end = std::ranges::find_if(columns, isMorning);
+    if (!time || !time->group.isEmpty() || isMorning(columns[time->column]) || end == columns.end() ||
+        columns[time->column].timedDates == 0)
+        return false;
+    ProfileEditor(table, columns, profile).setRole(int(end - columns.begin()), ColumnRole::Time);
+    return true;
+}
+
+void dateByDuration(TableMapping &mapping, const Table &table, const QList<ColumnSummary> &columns)
+{
+    QList<ColumnRule> &rules = mapping.profile.columns;
+    const auto time = std::ranges::find(rules, ColumnRole::Time, &ColumnRule::role);
+    const auto duration = std::ranges::find_if(rules, [&mapping](const ColumnRule &rule) {
+        const Tracker tracker = mapping.trackers.value(rule.series).tracker;
+        return isValueRole(rule.role) && rule.until < 0 && traitsOf(tracker).importRules.isDatedByEnd &&
+               rule.key == tracker.fields.first().key && tracker.fields.first().displayUnit() == u"h";
+    });
+    if (time == rules.end() || duration == rules.end() || !time->group.isEmpty() ||
+        mapping.choices.value(time->column).role)
+        return;
+    const int bedtime = findBedtime(mapping, table, columns, time->column);
+    if (bedtime < 0)
+        return;
+    time->field = duration->field;
+    if (bedtime != time->column)
+        ProfileEditor(table, columns, mapping.profile).setRole(bedtime, ColumnRole::TimeOfDay);
+}
+
+QList<ImportRules> suspectedRules(const TableMapping &mapping, const Table &table)
+{
+    const auto first = std::ranges::find_if(mapping.profile.columns, isValueRole, &ColumnRule::role);
+    if (first == mapping.profile.columns.end() || !mapping.profile.name.isEmpty() ||
+        mapping.origin == TableMapping::Origin::Given ||
+        !traitsOf(mapping.trackers.value(first->series).tracker).isGeneric)
+        return {};
+    QList<ImportRules> rules;
+    for (const QList<const Subject *> subjects = allSubjects(); const Subject *subject : subjects) {
+        const QString &pattern = subject->traits.importRules.valueHeaders;
+        if (!pattern.isEmpty() &&
+            table.header.value(first->column)
+                .contains(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption)))
+            rules += subject->traits.importRules;
+    }
+    return rules;
+}
+
+std::optional<ImportQuestion> askAboutZeros(const TableMapping &mapping, const Table &table, int index)
+{
+    static const QRegularExpression zero(uR"(\A0[^1-9]*\z)"_s);
+    if (std::ranges::none_of(suspectedRules(mapping, table), &ImportRules::isZeroUnmeasured))
+        return {};
+    const ColumnRule &rule = *std::ranges::find_if(mapping.profile.columns, isValueRole, &ColumnRule::role);
+    const auto answer = [&](const QString &text, std::optional<Decimal> meaning) {
+        return ImportAnswer{text, columnChange({index, rule.column}, {.words = {{u"0"_s, meaning}}})};
+    };
+    const bool isOpen = !rule.words.contains(u"0"_s) && rule.until < 0;
+    for (qsizetype i = 0; i < table.rowCount() && isOpen; ++i) {
+        if (const CsvRow row = table.row(i); row.cell(rule.column).toString().contains(zero))
+            return ImportQuestion{
+                ImportQuestion::Topic::Word,
+                TableMapper::tr("Line %1 has 0 in the column “%2”. Does that mean that nothing was measured?")
+                    .arg(QString::number(row.line), table.titleOf(rule.column)),
+                {answer(TableMapper::tr("Not Measured"), {}),
+                 answer(TableMapper::tr("Count as 0"), Decimal())}};
     }
     return {};
 }

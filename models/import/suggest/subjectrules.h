@@ -3,6 +3,7 @@
 // Applies the ImportRules of a subject to the columns of a table.
 
 #include "models/import/suggest/tablemapper.h"
+#include "models/subjects/subjecttraits.h"
 
 namespace daybook {
 
@@ -17,10 +18,25 @@ std::optional<ImportQuestion> interpretTicks(TableMapping &mapping, const Import
 /// Takes the usual sign of the amounts for spending if that is negative, and they fill a field for spending.
 void adoptSignOfSpending(TableMapping &mapping, const QList<ColumnSummary> &columns);
 
-/// Asks if a word in a column of units, which is no known unit, stands for the currency of the
-/// destination.
+/// Asks whether an unknown word in a column of units means the currency of the destination.
 std::optional<ImportQuestion> askAboutCurrencyName(const TableMapping &mapping, int table,
                                                    const QList<ColumnSummary> &columns);
+
+/// Dates each night by a column with the time of waking. Returns true if that changes \p profile.
+///
+/// Two nights can begin on one day, before and after a midnight, and would be added.
+bool dateByWaking(ImportProfile &profile, const Table &table, const QList<ColumnSummary> &columns);
+
+/// Works like dateByWaking() if \p table has only the start and the duration of each night.
+void dateByDuration(TableMapping &mapping, const Table &table, const QList<ColumnSummary> &columns);
+
+/// Returns the rules of the subject whose ImportRules::valueHeaders match the first value of \p mapping, if
+/// that value goes to a new or plain tracker. These rules only lead to questions.
+QList<ImportRules> suspectedRules(const TableMapping &mapping, const Table &table);
+
+/// Asks for the meaning of 0 if suspectedRules() have ImportRules::isZeroUnmeasured. \p index is the position
+/// of \p table in its file.
+std::optional<ImportQuestion> askAboutZeros(const TableMapping &mapping, const Table &table, int index);
 
 /// Lets 0 mean "no value" for the destinations with ImportRules::isZeroUnmeasured.
 void skipUnmeasuredValues(TableMapping &mapping);

@@ -140,7 +140,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
     applyCorrections();
     updatePlaceholder();
     if (m_result.origin == Origin::Suggested) {
-        dateByDuration();
+        dateByDuration(m_result, m_table, m_columns);
         adoptSignOfSpending(m_result, m_columns);
     }
 
@@ -149,6 +149,9 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
         described.numberCounts += column.hasValues() || column.hasTicks() ? int(column.numbersPerCell) : 0;
     askAboutColumns(described, review);
     ask(applyNameColumn(m_result, m_table, m_index, m_columns, m_context.trackers, m_options));
+    if (!original.find(ColumnRole::Tracker))
+        separateByChosenColumn(m_result);
+    ask(askAboutZeros(m_result, m_table, m_index));
     described.roles = m_profile.roles(m_columns.size());
     if (m_profile.identity == identifyingParts(m_profile.columns))
         m_profile.identity.clear();
@@ -164,6 +167,7 @@ std::optional<TableMapping> TableMapper::map(ImportTable &described)
                          m_profile.invertsSigns != original.invertsSigns ||
                          m_profile.mixesDecimalPoints != original.mixesDecimalPoints ||
                          m_profile.format.timeZone != original.format.timeZone ||
+                         m_profile.format.zones != original.format.zones ||
                          changes(original.format.dateOrder, m_profile.format.dateOrder) ||
                          changes(original.format.decimalPoint, m_profile.format.decimalPoint);
     if (m_result.origin != Origin::Given)
@@ -461,43 +465,7 @@ void TableMapper::chooseTracker(const QString &series)
     }
     m_openFieldKeys[series] = FieldMapper(m_columns, m_profile, series, mapped->tracker).suggest();
     if (declaredTraitsOf(mapped->tracker).importRules.isDatedByEnd)
-        dateByWaking();
-}
-
-/// Two nights can begin on one day, before and after a midnight, and would be added. Therefore, a night
-/// belongs to the day on which it ends.
-void TableMapper::dateByWaking()
-{
-    const ColumnRule *time = m_profile.find(ColumnRole::Time);
-    const auto isMorning = [](const ColumnSummary &column) { return column.isMostly(column.morningDates); };
-    const auto end = std::ranges::find_if(m_columns, isMorning);
-    if (time && time->group.isEmpty() && !isMorning(m_columns[time->column]) && end != m_columns.end() &&
-        m_columns[time->column].timedDates > 0) {
-        ProfileEditor(m_table, m_columns, m_profile).setRole(int(end - m_columns.begin()), ColumnRole::Time);
-        m_isDatedByWaking = true;
-    }
-}
-
-/// Works like dateByWaking() if the file has only the start of each night. The name of the column must show
-/// that, because a time in the evening can also be when the user has noted the previous night.
-void TableMapper::dateByDuration()
-{
-    static const QRegularExpression start(uR"(start|begin|\bfrom\b|bed|onset|시작|취침)"_s,
-                                          QRegularExpression::CaseInsensitiveOption);
-    const auto time = std::ranges::find(m_profile.columns, ColumnRole::Time, &ColumnRule::role);
-    if (time == m_profile.columns.end() || !time->group.isEmpty() || m_profile.find(ColumnRole::TimeOfDay) ||
-        m_result.choices.value(time->column).role || !m_table.header.value(time->column).contains(start))
-        return;
-    if (const ColumnSummary &cells = m_columns.at(time->column);
-        cells.timedDates == 0 || cells.isMostly(cells.morningDates))
-        return;
-    const auto duration = std::ranges::find_if(m_profile.columns, [this](const ColumnRule &rule) {
-        const Tracker tracker = m_result.trackers.value(rule.series).tracker;
-        return isValueRole(rule.role) && rule.until < 0 && traitsOf(tracker).importRules.isDatedByEnd &&
-               rule.key == tracker.fields.first().key && tracker.fields.first().displayUnit() == u"h";
-    });
-    if (duration != m_profile.columns.end())
-        time->field = duration->field;
+        m_isDatedByWaking |= dateByWaking(m_profile, m_table, m_columns);
 }
 
 /// Adds a ColumnRule::isPlaceholder if a journal gets only notes, and removes it if the table has a value.

@@ -71,8 +71,7 @@ private:
     void reviewSavedSigns();
     void arrangeSeries();
     void chooseTracker(const QString &series);
-    void dateByWaking();
-    void dateByDuration();
+
     void updatePlaceholder();
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();

@@ -161,6 +161,18 @@ QString ColumnIndex::toString() const
     return part > 0 ? u"%1/%2"_s.arg(text).arg(part) : text;
 }
 
+QString CsvFormat::zoneFor(QStringView abbreviation) const
+{
+    if (abbreviation.isEmpty())
+        return timeZone;
+    if (const auto own = zones.constFind(abbreviation.toString()); own != zones.cend())
+        return *own;
+    // The zone of CST also explains CDT.
+    const QStringList candidates = zonesAbbreviatedAs(abbreviation);
+    const auto related = std::ranges::find_first_of(zones, candidates);
+    return related == zones.end() ? timeZone : *related;
+}
+
 void ImportOptions::apply(const ImportOptions &change)
 {
     replaceUnlessNull(format.encoding, change.format.encoding);
@@ -168,6 +180,7 @@ void ImportOptions::apply(const ImportOptions &change)
     replaceIfSet(format.decimalPoint, change.format.decimalPoint);
     replaceIfSet(format.dateOrder, change.format.dateOrder);
     replaceUnlessNull(format.timeZone, change.format.timeZone);
+    format.zones.insert(change.format.zones);
     replaceIfSet(textStartsTable, change.textStartsTable);
     for (const auto &[index, choice] : change.columns.asKeyValueRange())
         applyColumnChoice(*this, index, choice);

@@ -69,7 +69,12 @@ struct CsvFormat
     std::optional<QChar> separator = {};
     std::optional<QChar> decimalPoint = {}; ///< a point or a comma
     std::optional<DateOrder> dateOrder = {};
-    QString timeZone = {}; ///< for times without an offset; see parseTimeZoneName()
+    QString timeZone = {};             ///< for times without an offset; see parseTimeZoneName()
+    QMap<QString, QString> zones = {}; ///< by ambiguousZoneName()
+
+    /// Returns the zone of a time with \p abbreviation, which can be empty. The result is empty if none is
+    /// set.
+    QString zoneFor(QStringView abbreviation) const;
 
     bool operator==(const CsvFormat &) const = default;
 };

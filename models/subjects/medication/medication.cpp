@@ -87,11 +87,11 @@ class MedicationSubject final : public Subject
 
 public:
     MedicationSubject()
-        : Subject(
-              {.name = u"medication"_s,
-               .hasPortions = true,
-               .valueRules = {{ValueRule::NearEarlierValues, isDose}},
-               .importRules = {.nameHeaders = u"m[eé]di[ck]|drug|pill|arznei|präparat|f[aá]rmac|name|약"_s}})
+        : Subject({.name = u"medication"_s,
+                   .hasPortions = true,
+                   .valueRules = {{ValueRule::NearEarlierValues, isDose}},
+                   .importRules = {.valueHeaders = u"dos[aeiá]|tablet|pill|quantity|amount|menge|용량"_s,
+                                   .nameHeaders = u"m[eé]di[ck]|drug|pill|arznei|präparat|f[aá]rmac|약"_s}})
     {
     }
 

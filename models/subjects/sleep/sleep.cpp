@@ -20,6 +20,7 @@ public:
                    .importRules = {.isDatedByEnd = true,
                                    .isSameEvent = isSameNight,
                                    .noticeFor = sharedDayNotice,
+                                   .valueHeaders = u"sleep|slept|schlaf|sommeil|sueño|sonno|slaap|수면"_s,
                                    .isZeroUnmeasured = true}})
     {
     }
