@@ -62,7 +62,10 @@ private Q_SLOTS:
             B: list --json => 02-11T08:00:00(?!-06|\+05:30).*02-09T08:00:00\+05:30.*02-03T08:00:00-06:00
             B exits 2: import FOLDER/2.csv => .AST. stand for
             B: import FOLDER/2.csv --accept --set zone=AST=Asia/Riyadh
-            B: list --json => 07-09T08:00:00\+03:00.*07-03T08:00:00-05:00)x");
+            B: list --json => 07-09T08:00:00\+03:00.*07-03T08:00:00-05:00
+            B: import FOLDER/1.csv --undo
+            B: import FOLDER/1.csv --accept --set zone=Asia/Shanghai
+            B: list --json => 02-03T08:00:00\+08:00)x");
         row("times are fractions of a day", R"x(
             file 1.csv: Date,Time,Pulse|2026-02-03,0.3125,72|2026-02-04,0.354,71|2026-02-05,0.25,70
             B exits 2: import FOLDER/1.csv --accept => fractions of a day.*--role 2=time-of-day

@@ -165,6 +165,8 @@ std::optional<ImportQuestion> detectNotation(const Table &table, const QList<Col
     profile.missing.removeDuplicates();
     CsvFormat &format = profile.format;
     format.timeZone = chosen.timeZone.isEmpty() ? statedZone(table, profile) : chosen.timeZone;
+    if (!chosen.timeZone.isNull())
+        format.zones.clear();
     format.zones.insert(chosen.zones);
     const ColumnSummary times = columns.value(columnWith(profile, ColumnRole::TimeOfDay));
     profile.hasDayFractions = hasDayFractions(times);

@@ -180,6 +180,8 @@ void ImportOptions::apply(const ImportOptions &change)
     replaceIfSet(format.decimalPoint, change.format.decimalPoint);
     replaceIfSet(format.dateOrder, change.format.dateOrder);
     replaceUnlessNull(format.timeZone, change.format.timeZone);
+    if (!change.format.timeZone.isNull())
+        format.zones.clear();
     format.zones.insert(change.format.zones);
     replaceIfSet(textStartsTable, change.textStartsTable);
     for (const auto &[index, choice] : change.columns.asKeyValueRange())
