@@ -176,12 +176,13 @@ private:
         return unwrap(EntryStore::open(
             {paths(name).databasePath(), daybookSchema(), accountOf(paths(name)), &m_clock, &m_random}));
     }
+    /// The values repeat, so that they cannot be the readings of a meter.
     static QByteArray csvWithRows(int count)
     {
         QByteArray text = "time,value,note\n";
         for (int i = 0; i < count; ++i)
             text += "2026-04-03 10:" + QByteArray::number(i % 60).rightJustified(2, '0') + "," +
-                    QByteArray::number(i) + ",number " + QByteArray::number(i) + "\n";
+                    QByteArray::number(i % 3) + ",number " + QByteArray::number(i) + "\n";
         return text;
     }
 

@@ -1,5 +1,6 @@
 #include "ui/importexport/importdialog.h"
 
+#include "models/subjects/subject.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "tests/support/testing.h"
@@ -112,7 +113,7 @@ private Q_SLOTS:
         QComboBox *destinations = comboBox("destinationCombo");
         destinations->setCurrentIndex(destinations->findData(u"sleep"_s));
         QCOMPARE(m_requests.last().options.templateId, u"sleep"_s);
-        QCOMPARE(m_requests.last().options.tracker, u"Sleep"_s);
+        QCOMPARE(m_requests.last().options.tracker, templateTracker(u"sleep"_s).value().name);
 
         ImportReport asked;
         asked.tables = {{.header = {u"Date"_s, u"Light"_s, u"Deep"_s},
