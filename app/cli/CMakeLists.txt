@@ -1,5 +1,5 @@
 # The tests of the import use these settings too.
-add_library(daybook_importsettings STATIC importsettings.cpp importsettings.h)
+add_library(daybook_importsettings STATIC import/importsettings.cpp import/importsettings.h)
 target_link_libraries(daybook_importsettings PUBLIC daybook_formats)
 
 add_library(daybook-cli_objects OBJECT
@@ -23,7 +23,7 @@ add_library(daybook-cli_objects OBJECT
   entrytext.cpp entrytext.h
   filecommands.cpp
   formatting.cpp formatting.h
-  importcommand.cpp
+  import/importcommand.cpp
   joincommand.cpp
   labelcommands.cpp
   listcommand.cpp

@@ -1,6 +1,6 @@
 #include "models/import/suggest/importplan.h"
 
-#include "app/cli/importsettings.h"
+#include "app/cli/import/importsettings.h"
 #include "models/import/identity/rowidentity.h"
 #include "models/import/write/profilestore.h"
 #include "models/tracker/trackerrecord.h"

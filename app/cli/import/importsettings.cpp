@@ -1,4 +1,4 @@
-#include "app/cli/importsettings.h"
+#include "app/cli/import/importsettings.h"
 
 #include "models/import/read/textencoding.h"
 #include "models/subjects/subject.h"

@@ -1,6 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
-#include "app/cli/importsettings.h"
+#include "app/cli/import/importsettings.h"
 #include "app/cli/sharedoptions.h"
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
