@@ -40,6 +40,11 @@ private Q_SLOTS:
             B: list Waist --json => 83.*82
             A exits 4: import FOLDER/1.csv --accept --set text-lines=remark => added: 4,
             A: list Pulse --json => 83.*82.*71.*72)x");
+        row("a second table follows without an empty line", R"x(
+            file 1.csv: Date,Pulse|2026-02-03,72|2026-02-04,71|When,Waist|2026-02-09,82|2026-02-10,83
+            B exits 2: import FOLDER/1.csv --accept => When,Waist.*Nothing was imported.*text-lines=header
+            B: import FOLDER/1.csv --accept --set text-lines=header => added: 4,
+            B: list Waist --json => 83.*82)x");
         row("a second table has no name for its dates", R"x(
             file 1.csv: Date,Pulse|2026-02-03,72|2026-02-04,71||,Waist|2026-02-09,82|2026-02-10,83
             file 2.csv: Date,Steps|2026-02-03,7200||,on holiday|2026-02-09,8200

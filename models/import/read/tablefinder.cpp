@@ -265,14 +265,20 @@ bool namesDate(const CsvRow &row, const CsvRow &entry, const QStringList &header
             (name.count(u' ') < 2 && Phrase(name.section(u' ', -1)).hasAny({Term::Date, Term::TimeOfDay})));
 }
 
+/// Returns true if \p cell starts in lower case, unlike the \p name of its column.
+bool isProse(QStringView cell, QStringView name)
+{
+    const auto startsInLowerCase = [](QStringView text) { return !text.isEmpty() && text.front().isLower(); };
+    return startsInLowerCase(cell) && !startsInLowerCase(name);
+}
+
 /// Returns true if \p row has a name for each cell of \p entry, in the style of \p header.
 bool resemblesHeader(const CsvRow &row, const CsvRow &entry, const QStringList &header)
 {
     constexpr qsizetype maxSpaces = 3;
-    const auto startsInLowerCase = [](QStringView text) { return !text.isEmpty() && text.front().isLower(); };
+
     for (qsizetype i = 0; i < row.cells.size(); ++i) {
-        const bool isProse = startsInLowerCase(row.cell(i)) && !startsInLowerCase(header.value(i));
-        if (row.cell(i).count(u' ') > (isProse ? 0 : maxSpaces))
+        if (row.cell(i).count(u' ') > (isProse(row.cell(i), header.value(i)) ? 0 : maxSpaces))
             return false;
     }
     // The column of the dates needs no name.
@@ -429,15 +435,16 @@ private:
         if (index + 1 < rows.size() && rows[index + 1].isEntry() && !namesNumber(row, rows[index + 1].row))
             return false;
         const bool followsTitle = index > 0 && rows[index - 1].row.filledCount() == 1;
-        if (!row.followsEmptyRow && !followsTitle && std::ranges::none_of(row.cells, [](QStringView cell) {
+        const bool isSetOff =
+            row.followsEmptyRow || followsTitle || std::ranges::any_of(row.cells, [](QStringView cell) {
                 return Phrase(cell).hasAny({Term::Date, Term::TimeOfDay});
-            }))
-            return false;
+            });
         const CsvRow &next = rows.back().row;
-        if (row.filledCount() < 2) {
-            const bool canBeHeader =
-                row.cell(0).isEmpty() && rows.back().isEntry() && index + 2 == rows.size();
-            return canBeHeader && resemblesHeader(row, next, current) && isChosenAsHeader(row) &&
+        if (!isSetOff && isProse(row.cell(0), current.value(0)))
+            return false;
+        if (!isSetOff || row.filledCount() < 2) {
+            const bool precedesEntry = rows.back().isEntry() && index + 2 == rows.size();
+            return precedesEntry && resemblesHeader(row, next, current) && isChosenAsHeader(row) &&
                    m_edition.corrects();
         }
         if (!rows.back().isEntry() || !continuesColumns(next, m_lastEntry, current) ||
