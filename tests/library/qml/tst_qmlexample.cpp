@@ -21,10 +21,18 @@ const Collection todos{.name = u"todos"_s,
                                   {.name = u"tags"_s, .type = Field::TextSet},
                                   {.name = u"extra"_s, .type = Field::Json}}};
 
+/// Returns true if \p item is the delegate of a removed row. The view hides it without changing its visibility,
+/// and deletes it later.
+bool isRemovedRow(const QQuickItem *item)
+{
+    const auto *model = item->property("model").value<QObject *>();
+    return model && model->property("index") == -1;
+}
+
 /// Returns the visible items below \p parent whose \p property is \p value.
 QList<QQuickItem *> findItems(QQuickItem *parent, const char *property, const QString &value)
 {
-    if (!parent->isVisible())
+    if (!parent->isVisible() || isRemovedRow(parent))
         return {};
     if (parent->property(property) == value)
         return {parent};
@@ -65,8 +73,7 @@ struct Device
         for (const auto titles = findItems(window->contentItem(), "objectName", u"title"_s);
              QQuickItem * title : titles) {
             const auto *model = title->parentItem()->parentItem()->property("model").value<QObject *>();
-            if (model->property("index").toInt() >= 0)
-                list += u"%1 (%2)"_s.arg(title->property("text").toString(),
+            list += u"%1 (%2)"_s.arg(title->property("text").toString(),
                                          model->property("syncState").toString());
         }
         list.sort();
