@@ -40,6 +40,12 @@ add_library(daybook_tracker STATIC ${subject_sources}
   figures/searchtotals.cpp figures/searchtotals.h
   figures/summarytext.cpp figures/summarytext.h
   figures/targettext.cpp figures/targettext.h
+  overview/cardfigures.cpp overview/cardfigures.h
+  overview/dailyvalues.cpp overview/dailyvalues.h
+  overview/dueitems.cpp overview/dueitems.h
+  overview/entrysource.h
+  overview/readingscanner.cpp overview/readingscanner.h
+  overview/viewreadings.cpp overview/viewreadings.h
   query/entryfilter.cpp query/entryfilter.h
   query/entryorder.cpp query/entryorder.h
   query/exportscope.h
@@ -172,10 +178,11 @@ target_link_libraries(daybook_formats PUBLIC daybook_tracker PRIVATE daybook_pro
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
   import/write/importwriter.cpp import/write/importwriter.h
-  recurring/dueitems.cpp recurring/dueitems.h
   recurring/editing/recurrenceeditor.cpp recurring/editing/recurrenceeditor.h
+  recurring/ruleentries.cpp recurring/ruleentries.h
   store/bulkeditor.cpp store/bulkeditor.h
   store/daybookschema.cpp store/daybookschema.h
+  store/deviceentries.cpp store/deviceentries.h
   store/entrycursor.cpp store/entrycursor.h
   store/entryqueries.cpp store/entryqueries.h
   store/entrystore.cpp store/entrystore.h
@@ -183,8 +190,7 @@ add_library(daybook_entrystore STATIC
   store/importedcopies.cpp store/importedcopies.h
   store/latechanges.cpp store/latechanges.h
   store/offlineimports.cpp store/offlineimports.h
-  store/readingquery.cpp store/readingquery.h
-  store/readingscanner.cpp store/readingscanner.h)
+  store/readingquery.cpp store/readingquery.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.

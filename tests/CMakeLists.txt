@@ -179,8 +179,8 @@ endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
 # run in tests/run --full.
-foreach(name apitokens batch changefeed entryrequest idempotency pairinglimits phones quota readings registration revocation
-    servermigrations)
+foreach(name apitokens batch changefeed entryrequest idempotency pairinglimits phonefigures phones quota readings registration
+    revocation servermigrations)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
 foreach(name accessmatrix collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions

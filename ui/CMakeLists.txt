@@ -4,12 +4,14 @@ add_library(daybook_ui STATIC ${subject_sources}
   account/accountprompts.cpp account/accountprompts.h
   account/addcomputerdialog.cpp account/addcomputerdialog.h
   account/addphonedialog.cpp account/addphonedialog.h
+  account/authoritypage.cpp account/authoritypage.h
   account/changepassworddialog.cpp account/changepassworddialog.h
   account/credentialsdialog.cpp account/credentialsdialog.h
   account/deleteaccountdialog.cpp account/deleteaccountdialog.h
   account/downloaddialog.cpp account/downloaddialog.h
   account/formutils.cpp account/formutils.h
   account/newtokendialog.cpp account/newtokendialog.h
+  account/qrcode.cpp account/qrcode.h
   account/removedatadialog.cpp account/removedatadialog.h
   account/signindialog.cpp account/signindialog.h account/signindialog.ui
   account/signoutdialog.cpp account/signoutdialog.h account/signoutdialog.ui

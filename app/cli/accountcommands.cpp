@@ -166,6 +166,14 @@ struct PhoneArguments
     QString name = u"Phone"_s;
     QStringList trackers;
     bool canRead = false;
+    bool showsFigures = false;
+
+    PhoneReading reading() const
+    {
+        if (showsFigures)
+            return PhoneReading::Figures;
+        return canRead ? PhoneReading::RecentEntries : PhoneReading::None;
+    }
 };
 
 Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments &arguments)
@@ -183,26 +191,33 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
         chosen += tracker;
     }
     const auto pairing = responseOf(context.management.createPairing(
-        arguments.name, phoneGrants(chosen, includesAll, arguments.canRead)));
+        arguments.name, phoneGrants(chosen, includesAll, arguments.reading())));
     TRY(pairing);
+    const bool hasAuthority = !pairing->authorityFingerprint.isEmpty();
+    const QString fingerprint = QString::fromLatin1(pairing->authorityFingerprint.toHex(':').toUpper());
     Console &console = context.console;
     console.printResult({{u"id"_s, pairing->credentialId},
                          {u"link"_s, pairing->link()},
                          {u"code"_s, pairing->code},
+                         {u"authority"_s, hasAuthority ? pairing->authorityLink() : QJsonValue()},
+                         {u"authorityFingerprint"_s, hasAuthority ? fingerprint : QJsonValue()},
                          {u"expiresIn"_s, qint64(pairing->expiresIn.count())}},
                         toSingleLine(pairing->link()) + u'\n');
     if (console.isJson())
         return ExitCode::Success;
+    if (hasAuthority)
+        console.printDiagnostic(
+            u"First install the server's authority on the phone; see \"Phones\" in the server guide:\n  %1\n"
+            "Its SHA-256 fingerprint is:\n  %2\n"_s.arg(toSingleLine(pairing->authorityLink()), fingerprint));
     console.printDiagnostic(
         u"Open this link on the phone within %1 minutes. It works once. In an installed web app, "
         "type the code after the '#'.\n"_s.arg(pairing->expiresIn.count() / 60));
     if (const QUrl url(pairing->pageAddress); hasLoopbackHost(url))
         console.printWarning(
-            u"A phone cannot reach this address. Give the server a public-url with HTTPS."_s);
-    else if (!context.accounts.trustedKey(pairing->pageAddress).isEmpty())
+            u"A phone cannot reach this address. Start the server with --home, or give it a public-url."_s);
+    else if (!hasAuthority && !context.accounts.trustedKey(pairing->pageAddress).isEmpty())
         console.printWarning(
-            u"A phone does not trust the certificate of this address. Put a proxy such as Caddy in front "
-            "of the server, and set public-url; see \"Phones\" in the server guide."_s);
+            u"A phone does not trust the certificate of this address. See \"Phones\" in the server guide."_s);
     else if (requiresPlainHttpConsent(url))
         console.printWarning(
             u"Without HTTPS, the page cannot start offline, and entries are sent unencrypted."_s);
@@ -223,7 +238,8 @@ void addPhoneCommand(Command parent)
     command.addOption("--name", "NAME", "The name in the device list", arguments.name, parseNonEmpty);
     command.addListOption("--tracker", "TRACKER", "A tracker that the phone can use", arguments.trackers,
                           parseNonEmpty);
-    command.addFlag("--read", "Show the last and today's entries on the phone", arguments.canRead);
+    command.addFlag("--figures", "Show the cards of Today and the last 30 days", arguments.showsFigures);
+    command.addFlag("--read", "Show only the last and today's entries", arguments.canRead);
 }
 
 struct TokenArguments

@@ -7,8 +7,10 @@
 #include "app/cli/recordformat.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/suggestion.h"
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/recurring/ruleentries.h"
+#include "models/store/deviceentries.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -235,7 +237,7 @@ Result<QList<DueItem>> selectDueItems(const EntryStore &store, const TrackerList
     }
     QList<DueItem> items;
     for (const Tracker &tracker : std::as_const(selected)) {
-        TRY_ASSIGN(const auto due, dueItems(store, tracker, today));
+        TRY_ASSIGN(const auto due, dueItems(DeviceEntries(store), tracker, today));
         for (const DueItem &item : due) {
             const Occurrence occurrence = item.occurrence();
             const auto rule = std::ranges::find(tracker.recurrences, occurrence.ruleId, &Recurrence::id);

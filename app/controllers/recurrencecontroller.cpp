@@ -1,8 +1,8 @@
 #include "app/controllers/recurrencecontroller.h"
 
 #include "models/calendar/datetimeformat.h"
-#include "models/recurring/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
+#include "models/recurring/ruleentries.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/entrypage.h"
 #include "ui/presentation/errortext.h"

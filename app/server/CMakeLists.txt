@@ -47,6 +47,7 @@ add_library(daybook_server_core STATIC
   records/recorddraft.h
   records/recordoperation.cpp records/recordoperation.h
   records/recordrepository.cpp records/recordrepository.h
+  records/seriesreader.cpp records/seriesreader.h
   storage/accountstate.cpp storage/accountstate.h
   storage/circuitbreaker.h
   storage/database.cpp storage/database.h
@@ -97,30 +98,46 @@ add_library(daybook_server_options STATIC
   backup.cpp backup.h
   carryover.cpp carryover.h
   dailysnapshots.cpp dailysnapshots.h
+  daybookendpoints.cpp daybookendpoints.h
   serveroptions.cpp serveroptions.h
   ../platform/compacthelpformatter.h
   ../platform/manualpage.h
-  trackers/daybookendpoints.cpp trackers/daybookendpoints.h
+  home/certificates.cpp home/certificates.h
+  home/homeauthority.cpp home/homeauthority.h
+  home/homeserver.cpp home/homeserver.h
+  phone/grantedtrackers.cpp phone/grantedtrackers.h
+  phone/phonecard.cpp phone/phonecard.h
+  phone/phonedefinitions.cpp phone/phonedefinitions.h
+  phone/phoneentry.cpp phone/phoneentry.h
+  phone/phonefigures.cpp phone/phonefigures.h
+  phone/phoneoverview.cpp phone/phoneoverview.h
+  phone/phonevalue.cpp phone/phonevalue.h
+  phone/phoneview.cpp phone/phoneview.h
+  phone/recententries.cpp phone/recententries.h
+  phone/serverentries.cpp phone/serverentries.h
+  phone/threadlanguage.cpp phone/threadlanguage.h
   trackers/entrydraft.cpp trackers/entrydraft.h
   trackers/entryrequest.cpp trackers/entryrequest.h
-  trackers/phonerequests.cpp trackers/phonerequests.h
   trackers/readingbuilder.cpp trackers/readingbuilder.h
-  trackers/recententries.cpp trackers/recententries.h
   trackers/readingrequest.cpp trackers/readingrequest.h
   upgrade/oldrecords.cpp upgrade/oldrecords.h
   upgrade/oldtables.cpp upgrade/oldtables.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core
-  PRIVATE daybook_conversion CLI11::CLI11)
+  PRIVATE daybook_conversion CLI11::CLI11 OpenSSL::Crypto)
 file(GLOB web_files CONFIGURE_DEPENDS web/*.css web/*.html web/*.js web/*.png web/*.webmanifest)
 qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
 daybook_add_subject_icons(daybook_server_options /web)
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
+# The figures for phones are translated on the server.
+file(GLOB ts_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/translations/daybook_*.ts)
+qt_add_lrelease(daybook_server_options TS_FILES ${ts_files} QM_FILES_OUTPUT_VARIABLE translations)
+qt_add_resources(daybook_server_options server_translations PREFIX /server/translations BASE ${CMAKE_CURRENT_BINARY_DIR}
+  FILES ${translations})
 
 add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h
-  homeserver.cpp homeserver.h
   ../platform/terminal.cpp ../platform/terminal.h)
-target_link_libraries(daybook-server_objects PUBLIC daybook_server_options PRIVATE OpenSSL::Crypto)
+target_link_libraries(daybook-server_objects PUBLIC daybook_server_options)
 daybook_use_pch(core daybook_server_core daybook_server_http daybook_server_options daybook-server_objects)
 
 add_executable(daybook-server)

@@ -4,7 +4,7 @@
 #include "app/server/api/service.h"
 #include "app/server/backup.h"
 #include "app/server/common/timerthread.h"
-#include "app/server/homeserver.h"
+#include "app/server/home/homeserver.h"
 #include "app/server/http/httpserver.h"
 #include "app/server/maintenance/databasecopy.h"
 #include "app/server/maintenance/distribution.h"
@@ -28,6 +28,8 @@
 #include <iostream>
 #include <pthread.h>
 #include <sys/resource.h>
+
+#include "app/server/home/homeauthority.h"
 
 using namespace daybook;
 
@@ -173,7 +175,20 @@ Result<std::unique_ptr<Service>> openServiceOrExit(const ServerOptions &options,
     return openService(options, clock);
 }
 
-bool isWildcard(const QString &host) { return host == "0.0.0.0"_L1 || host == "::"_L1; }
+/// Creates the keys of a home server, and adds its authority to \p options unless phones connect through a
+/// proxy.
+Result<void> prepareHome(ServerOptions &options, const Clock &clock)
+{
+    TRY(createHomeCertificate(options.http.tlsKey));
+    if (!options.service.publicUrl.isEmpty() || !options.http.trustedProxies.isEmpty())
+        return {};
+    TRY_ASSIGN(
+        const auto authority,
+        HomeAuthority::open(options.http.tlsKey, std::bind_front(homeHosts, options.http.host), clock));
+    options.http.selectCertificate = std::bind_front(&HomeAuthority::serverCertificate, authority);
+    options.service.phoneAuthority = std::bind_front(&HomeAuthority::current, authority);
+    return {};
+}
 
 /// Returns the address and the key for the links to a server that listens on \p port.
 Result<Invitation> serverLink(const ServerOptions &options, int port)
@@ -233,12 +248,14 @@ Result<ExitCode> printLink(const ServerOptions &options, const Clock &clock)
     return Success;
 }
 
-Result<ExitCode> serve(const ServerOptions &options, const Clock &clock)
+Result<ExitCode> serve(ServerOptions options, const Clock &clock)
 {
     installJsonLogger(options.logLevel);
     const sigset_t terminationSignals = blockTerminationSignals();
     const sigset_t handledSignals = blockReloadSignal(terminationSignals);
     raiseFileDescriptorLimit();
+    if (options.isHome)
+        TRY(prepareHome(options, clock));
     TimerThread watchdog; // Outlives the service.
     TRY_ASSIGN(const auto service, openServiceOrExit(options, clock, terminationSignals));
     // The service connects on demand. This connection keeps SQLite's file locks, which `restore` checks.
@@ -246,9 +263,6 @@ Result<ExitCode> serve(const ServerOptions &options, const Clock &clock)
     const auto lockHolder = isPostgres(location) ? std::unique_ptr<Database>() : Database::open(location);
     if (!lockHolder)
         return withDatabaseName(lockHolder.error(), location);
-
-    if (options.isHome)
-        TRY(createHomeCertificate(options.http.tlsKey));
 
     Metrics &metrics = service->metrics();
     const auto handle = [&](const ServerRequest &request, ResponseCallback respond) {

@@ -2,8 +2,8 @@
 
 #include "app/server/api/service.h"
 #include "app/server/dailysnapshots.h"
+#include "app/server/daybookendpoints.h"
 #include "app/server/http/httpserver.h"
-#include "app/server/trackers/daybookendpoints.h"
 #include "models/entry/entry.h"
 
 #include <DaybookSync/Result>

@@ -93,6 +93,18 @@ UsualRange plausibleRange(const Tracker &tracker, const TrackerField &field)
     return range;
 }
 
+/// A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half of
+/// the difference leaves room for real changes.
+double typingErrorFactor(const TrackerField &field)
+{
+    const bool isMass = dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight";
+    return isMass ? 1.6 : 5;
+}
+
+/// The readings of a new meter multiply quickly, so lower ones are not compared.
+constexpr int minComparedReading = 1000;
+constexpr double meterErrorFactor = 5; ///< half of the effect of a misplaced decimal point
+
 /// Returns the measurements that are no likely typing errors. \p earlier is not empty.
 UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, const QList<Sample> &earlier)
 {
@@ -108,10 +120,7 @@ UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, c
     }
     if (lowest.number <= 0) // Ratios mean nothing near zero, or on a rating scale.
         return range;
-    // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
-    // of the difference leaves room for real changes.
-    const bool isMass = dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight";
-    const double factor = isMass ? 1.6 : 5;
+    const double factor = typingErrorFactor(field);
     range.maximum =
         std::min(range.maximum, std::max<double>(highest.number * factor - halfStep, maximumRating));
     // A nap is much shorter than a night, and a dose can be left out.
@@ -123,9 +132,7 @@ UsualRange measurementRange(const Tracker &tracker, const TrackerField &field, c
 /// Returns the highest reading after \p previous that has no misplaced decimal point.
 double maxTypedReading(double previous)
 {
-    constexpr double minComparedReading = 1000; // The readings of a new meter multiply quickly.
-    constexpr double factor = 5;                // Half of the effect of a misplaced decimal point.
-    return previous >= minComparedReading ? previous * factor - halfStep : UsualRange().maximum;
+    return previous >= minComparedReading ? previous * meterErrorFactor - halfStep : UsualRange().maximum;
 }
 
 /// Returns the highest reading at \p time for which a meter has not advanced much faster than in \p earlier,
@@ -331,6 +338,16 @@ UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const Q
         return {};
     const double previous = samples.first().number;
     return {previous, std::min(maxTypedReading(previous), maxConsumedReading(time, samples))};
+}
+
+std::optional<TypingErrorRule> typingErrorRule(const Tracker &tracker, const TrackerField &field)
+{
+    if (!isJudged(tracker, field) || isCatchAll(tracker) || field.canRunBackward)
+        return {};
+    if (isMeter(tracker, field))
+        return TypingErrorRule{meterErrorFactor, minComparedReading, false};
+    return TypingErrorRule{typingErrorFactor(field), maximumRating,
+                           tracker.aggregationOf(field) == TrackerKind::Measurement};
 }
 
 bool hasDescendingPair(const Tracker &tracker)

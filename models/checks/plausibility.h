@@ -24,6 +24,18 @@ struct UsualRange
 UsualRange usualRange(const Tracker &tracker, const TrackerField &field, const QList<Entry> &earlier = {},
                       const EntryTime &time = {});
 
+/// The part of usualRange() that a device can apply to any earlier values without knowing the subject.
+struct TypingErrorRule
+{
+    double factor = 0;   ///< a number is unusual if it is this many times the highest earlier value
+    int minCompared = 0; ///< the rule applies only if an earlier value exceeds this number
+    bool hasMinimum =
+        false; ///< a number is also unusual if the lowest earlier value is `factor` times as high
+};
+
+/// Returns the rule for \p field, unless its values vary too much to be judged.
+std::optional<TypingErrorRule> typingErrorRule(const Tracker &tracker, const TrackerField &field);
+
 /// Returns true if findUnusualValue() expects the first visible field of \p tracker to exceed the second,
 /// even without earlier entries.
 bool hasDescendingPair(const Tracker &tracker);

@@ -1,6 +1,6 @@
 #include "models/store/bulkeditor.h"
 
-#include "models/recurring/dueitems.h"
+#include "models/recurring/ruleentries.h"
 #include "models/subjects/journal/notelimit.h"
 #include "models/subjects/money/splitpayment.h"
 #include "models/subjects/subject.h"

@@ -1,6 +1,6 @@
 #include "models/store/entrystore.h"
 
-#include "models/recurring/dueitems.h"
+#include "models/recurring/ruleentries.h"
 #include "models/store/entryqueries.h"
 #include "models/subjects/subject.h"
 #include "models/tracker/trackerrecord.h"

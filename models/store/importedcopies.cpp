@@ -1,7 +1,7 @@
 #include "models/store/importedcopies.h"
 
 #include "models/entry/importedid.h"
-#include "models/recurring/dueitems.h"
+#include "models/recurring/ruleentries.h"
 #include "models/store/bulkeditor.h"
 #include "models/tracker/entrycontent.h"
 

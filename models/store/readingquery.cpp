@@ -2,18 +2,14 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/entry/paymentshares.h"
-#include "models/recurring/dueitems.h"
-#include "models/statistics/readings/calculatedreadings.h"
+#include "models/overview/cardfigures.h"
+#include "models/overview/dueitems.h"
+#include "models/overview/viewreadings.h"
 #include "models/statistics/tally.h"
 #include "models/store/entryqueries.h"
 #include "models/store/entrystore.h"
 #include "models/store/offlineimports.h"
-#include "models/store/readingscanner.h"
-#include "models/subjects/car/fillupreadings.h"
-#include "models/subjects/car/repeatedfillups.h"
 #include "models/subjects/habit/habitcomparison.h"
-#include "models/subjects/habit/habitpause.h"
-#include "models/subjects/meter/registers.h"
 #include "models/subjects/meter/rowfigures.h"
 #include "models/subjects/money/cashflow.h"
 #include "models/subjects/subject.h"
@@ -28,19 +24,6 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// The dates of the entries that repeat another one, by Reading::key.
-using Repetitions = QHash<qint64, QDate>;
-
-Result<Repetitions> readRepetitions(const RecordReader &reader, const Tracker &tracker,
-                                    const Progress &progress)
-{
-    const std::optional<TrackerView> view = fillUpViewOf(tracker);
-    if (!view)
-        return Repetitions();
-    ReadingScanner scanner(reader, *view, progress);
-    return findRepeatedFillUps(scanner);
-}
 
 void addRepetitionOmission(TrackerStatistics &statistics, const Repetitions &repetitions)
 {
@@ -67,58 +50,6 @@ Result<RowFigures> withEntryIds(const RecordReader &reader, const ReadingFigures
         }
     }
     return byId;
-}
-
-/// Owns the sources that provide the readings of a view.
-class ViewReadings
-{
-public:
-    /// Omits the entries of \p repetitions.
-    ViewReadings(const RecordReader &reader, const TrackerView &view, const Progress &progress,
-                 const Repetitions &repetitions, const std::optional<QString> &label = {})
-        : m_scanner(reader, isCalculated(view) ? view.inputView() : view, progress, label)
-    {
-        m_scanner.setSkippedKeys({repetitions.keyBegin(), repetitions.keyEnd()});
-        if (!isCalculated(view))
-            return;
-        if (Calculator(view, view.fields.last().key).usesOdometer())
-            m_source = &m_fillUps.emplace(*m_source, view);
-        m_source = &m_results.emplace(*m_source, view);
-    }
-    Q_DISABLE_COPY_MOVE(ViewReadings)
-    ~ViewReadings() = default;
-
-    ReadingSource &source() { return *m_source; }
-
-private:
-    static bool isCalculated(const TrackerView &view)
-    {
-        return view.calculatedField(view.fields.last().key) != nullptr;
-    }
-
-    ReadingScanner m_scanner;
-    std::optional<FillUpReadings> m_fillUps;
-    std::optional<CalculatedReadings> m_results;
-    ReadingSource *m_source = &m_scanner;
-};
-
-/// Returns the view \p fieldKey of \p tracker, with the options of its subject.
-TrackerView viewOf(const Tracker &tracker, const QString &fieldKey, QDate today)
-{
-    TrackerView view(tracker, fieldKey);
-    view.skippedDays += archivedDays(tracker, today);
-    view.countsNotes = traitsOf(view).isMainlyNote;
-    view.hasMeansByLabel = traitsOf(view).hasMeansByLabel;
-    prepareRegisters(view);
-    return view;
-}
-
-Result<TrackerSummary> readSummary(ReadingSource &source, const TrackerView &view, const Calendar &calendar,
-                                   Instant now)
-{
-    TRY_ASSIGN(TrackerSummary summary, computeSummary(source, view, calendar, now));
-    TRY(subjectOf(view).addSummary(summary, source, view, calendar.withMonthStart(view.monthStartDay)));
-    return summary;
 }
 
 /// Returns the value of TrackerStatistics::calculated for the statistics of the calculated field.
@@ -161,37 +92,6 @@ Tracker withUniqueFieldNames(const Tracker &tracker)
     return renamed;
 }
 
-/// Returns the entries of the due items of \p tracker in \p days. Omits an item that has a similar entry,
-/// because that entry is already in the totals.
-Result<QList<EntryFields>> readDueEntries(const RecordReader &reader, const Tracker &tracker,
-                                          const DateRange &days)
-{
-    TRY_ASSIGN(const QList<DueItem> items, dueItems(reader, tracker, days.to));
-    QList<EntryFields> entries;
-    for (const DueItem &item : items) {
-        if (!item.similar && days.contains(item.day()))
-            entries += item.entry;
-    }
-    return entries;
-}
-
-/// Returns the sum of the due items of \p tracker in \p period, or 0 unless its \p view has a budget for that
-/// period.
-Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker, const TrackerView &view,
-                              const Period &period)
-{
-    const TrackerField field = view.visibleFields().at(targetFieldIndex(view).value_or(0));
-    const bool hasBudget =
-        view.kind == TrackerKind::Amount && field.upperLimit() && !field.hasPositiveMinimum();
-    Rational total;
-    if (!hasBudget || period.unit != view.targetPeriod)
-        return total;
-    TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(reader, tracker, period.range));
-    for (const EntryFields &entry : entries)
-        total = total + field.toDisplay(entry.value(field.key)).value_or(Rational());
-    return total;
-}
-
 /// Returns the thousandths of \p value, which belongs to \p entry, that count for the filter \p label.
 qint64 filteredShare(const EntryFields &entry, const Quantity &value, const std::optional<QString> &label)
 {
@@ -205,14 +105,14 @@ qint64 filteredShare(const EntryFields &entry, const Quantity &value, const std:
 }
 
 /// Sets LabelBudget::due for the labels of \p statistics.
-Result<void> addDueItemsToLabels(const RecordReader &reader, const Tracker &tracker,
+Result<void> addDueItemsToLabels(const EntrySource &source, const Tracker &tracker,
                                  TrackerStatistics &statistics)
 {
     if (std::ranges::none_of(statistics.labels,
                              [](const LabelTotal &total) { return total.budget.has_value(); }))
         return {};
     const TrackerField field = statistics.tracker.visibleFields().constFirst();
-    TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(reader, tracker, statistics.period.range));
+    TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(source, tracker, statistics.period.range));
     for (const EntryFields &entry : entries) {
         const std::optional<Quantity> value = entry.value(field.key);
         if (!field.toDisplay(value))
@@ -263,6 +163,7 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
 
 ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
     : m_reader(reader),
+      m_entries(reader),
       m_progress(std::move(progress))
 {
 }
@@ -272,7 +173,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
-    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
+    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_entries, tracker, m_progress));
     const Calendar calendar(AccountSettings::from(settingRecords));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
         TrackerView view = viewOf(tracker, fieldKey, calendar.dayAt(now));
@@ -291,12 +192,12 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                     field.labelTargets.insert(labelKey, budgets);
             }
         }
-        ViewReadings readings(m_reader, view, m_progress, repetitions, label);
+        ViewReadings readings(m_entries, view, m_progress, repetitions, label);
         TRY_ASSIGN(TrackerStatistics computed, computeStatistics(readings.source(), view, request.period,
                                                                  calendar, now, request.bucketUnit));
         std::optional<ViewReadings> unfiltered; // The doses without the label would count as not recorded.
         if (label && traitsOf(tracker).hasPortions)
-            unfiltered.emplace(m_reader, view, m_progress, repetitions);
+            unfiltered.emplace(m_entries, view, m_progress, repetitions);
         if (request.includesLabelsByMonth || !traitsOf(computed.tracker).hasPayments)
             TRY(subjectOf(computed.tracker)
                     .addStatistics(computed, (unfiltered ? *unfiltered : readings).source()));
@@ -338,8 +239,8 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                 statistics.usedLabels += total.label;
         }
     }
-    TRY_ASSIGN(statistics.dueTotal, readDueTotal(m_reader, tracker, statistics.tracker, request.period));
-    TRY(addDueItemsToLabels(m_reader, tracker, statistics));
+    TRY_ASSIGN(statistics.dueTotal, readDueTotal(m_entries, tracker, statistics.tracker, request.period));
+    TRY(addDueItemsToLabels(m_entries, tracker, statistics));
     TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
     return statistics;
 }
@@ -351,14 +252,14 @@ Result<RowFigures> ReadingQuery::rowFigures(const RecordId &trackerId, const Dat
     if (rowFigureFields(tracker).isEmpty())
         return RowFigures();
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
-    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
+    TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_entries, tracker, m_progress));
     // A list shows the date of an entry's own clock, but a meter uses the time zone of the account.
     const DateRange days{range.from.isValid() ? range.from.addDays(-2) : QDate(1000, 1, 1),
                          range.to.isValid() ? range.to.addDays(2) : QDate(9999, 1, 1)};
     ReadingFigures figures;
     for (const QString &key : TrackerView::keysOf(tracker)) {
         const TrackerView view(tracker, key);
-        ViewReadings readings(m_reader, view, m_progress, repetitions);
+        ViewReadings readings(m_entries, view, m_progress, repetitions);
         if (view.kind == TrackerKind::Meter) {
             const Calendar calendar(AccountSettings::from(settingRecords));
             TRY_ASSIGN(const ReadingFigures used, rowConsumptions(readings.source(), view, calendar, days));
@@ -433,23 +334,18 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        const TrackerView view = viewOf(tracker, leadingKeyOf(tracker), calendar.dayAt(now));
-        auto summary = [&]() -> Result<TrackerSummary> {
-            TRY_ASSIGN(const Repetitions repetitions, readRepetitions(m_reader, tracker, m_progress));
-            ViewReadings readings(m_reader, view, m_progress, repetitions);
-            return readSummary(readings.source(), view, calendar, now);
-        }();
+        const Result<TrackerSummary> summary = readSummary(m_entries, tracker, calendar, now, m_progress);
         if (!summary && summary.error().kind == ErrorKind::InvalidValue)
             continue; // The tracker's own page explains that error.
         if (!summary)
             return summary.error();
-        TRY_ASSIGN(summary->dueTotal, readDueTotal(m_reader, tracker, view, summary->period));
+
         overview.summaries[tracker.id] = *summary;
     }
     const QDate today = calendar.dayAt(now);
     for (const Tracker &tracker : overview.trackers.listed()) {
         TRY(m_progress.check());
-        TRY_ASSIGN(const QList<DueItem> items, dueItems(m_reader, tracker, today));
+        TRY_ASSIGN(const QList<DueItem> items, dueItems(m_entries, tracker, today));
         overview.dueItems += items;
     }
     std::ranges::stable_sort(overview.dueItems, {}, &DueItem::day);

@@ -5,6 +5,7 @@
 #include "models/recurring/rule/dueitem.h"
 #include "models/statistics/fieldcomparison.h"
 #include "models/statistics/summary.h"
+#include "models/store/deviceentries.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Progress>
@@ -57,6 +58,7 @@ public:
 
 private:
     const RecordReader &m_reader;
+    DeviceEntries m_entries;
     Progress m_progress;
 };
 

@@ -267,11 +267,13 @@ Tracker newTracker(Tracker definition, Instant now, Random &random)
 
 bool isAvailableOnPhone(const Tracker &tracker) { return tracker.stored.record && tracker.isActive(); }
 
-QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll, bool canRead)
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll, PhoneReading reading)
 {
     QStringList grants;
-    if (canRead)
+    if (reading != PhoneReading::None)
         grants += readGrant;
+    if (reading == PhoneReading::Figures)
+        grants += figuresGrant;
     if (includesAll)
         return grants << allTrackersGrant;
     for (const Tracker &tracker : trackers)

@@ -65,12 +65,17 @@ Tracker newTracker(Tracker definition, Instant now = systemClock().now(), Random
 inline constexpr QLatin1StringView allTrackersGrant("trackers");   ///< includes future trackers
 inline constexpr QLatin1StringView trackerGrantPrefix("tracker:"); ///< followed by a Tracker::id
 
-inline constexpr QLatin1StringView readGrant("read"); ///< the recent entries of the granted trackers
+inline constexpr QLatin1StringView
+    readGrant("read"); ///< the last and today's entries of the granted trackers
+inline constexpr QLatin1StringView figuresGrant("figures"); ///< their cards, due items and last 30 days
+
+/// The data of other devices that a phone may read. Each value includes the previous one.
+enum class PhoneReading { None, RecentEntries, Figures };
 
 /// Returns true if a phone can show \p tracker.
 bool isAvailableOnPhone(const Tracker &tracker);
-/// Returns the grants for \p trackers. If \p includesAll is true, they cover all trackers. \p canRead adds
-/// the readGrant.
-QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll, bool canRead = false);
+/// Returns the grants for \p trackers. If \p includesAll is true, they cover all trackers.
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll,
+                        PhoneReading reading = PhoneReading::None);
 
 } // namespace daybook

@@ -1,4 +1,4 @@
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 #include "models/import/importer.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/app/server/phonehelpers.h"

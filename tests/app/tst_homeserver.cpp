@@ -5,11 +5,16 @@
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "ui/account/addcomputerdialog.h"
+#include "ui/account/addphonedialog.h"
 
 #include <DaybookSync/Invitation>
 
+#include <QCheckBox>
 #include <QClipboard>
+#include <QCryptographicHash>
 #include <QJsonArray>
+#include <QLabel>
+#include <QSslCertificate>
 
 namespace daybook::tst_homeserver {
 
@@ -181,7 +186,65 @@ private Q_SLOTS:
         QCOMPARE(QGuiApplication::clipboard()->text(), link.link());
     }
 
+    void windowGuidesPhoneFromAuthorityToFigures()
+    {
+        Application application{ProfilePaths(m_device->dataFolder())};
+        QVERIFY(application.start());
+        const WindowDriver driver(application);
+        driver.trigger("addPhoneAction");
+        const QPointer dialog(driver.dialog<AddPhoneDialog>());
+        childNamed<QCheckBox>(*dialog, "canReadCheckBox")->click();
+        driver.click(*dialog, "showCodeButton");
+        const auto *authorityEdit = childNamed<QLineEdit>(*dialog, "authorityLinkEdit");
+        WAIT_VERIFY(authorityEdit->isVisible());
+
+        // Like a browser, the phone cannot verify the server before it has the authority.
+        const QByteArray der = curl({u"--insecure"_s, authorityEdit->text()});
+        QCOMPARE(childNamed<QLabel>(*dialog, "authorityFingerprint")->text().toLatin1(),
+                 QCryptographicHash::hash(der, QCryptographicHash::Sha256).toHex(' ').toUpper());
+        QFile authority(m_folder->filePath(u"installed.pem"_s));
+        QVERIFY(authority.open(QIODevice::WriteOnly) &&
+                authority.write(QSslCertificate(der, QSsl::Der).toPem()) > 0 && authority.flush());
+
+        driver.click(*dialog, "showCodeButton");
+        const auto *linkEdit = childNamed<QLineEdit>(*dialog, "linkEdit");
+        WAIT_VERIFY(linkEdit->isVisible());
+        const QUrl link(linkEdit->text());
+        const auto request = [&](const QString &path, const QStringList &options) {
+            return QJsonDocument::fromJson(curl(options + QStringList{u"--cacert"_s, authority.fileName(),
+                                                                      link.resolved(QUrl(path)).toString()}));
+        };
+        const QJsonDocument session = request(
+            u"../v1/phone/session"_s,
+            {u"--json"_s, uR"({"code":"%1","nonce":"%2"})"_s.arg(link.fragment(), QString(32, u'n'))});
+        WAIT_VERIFY(!dialog);
+        const QJsonDocument figures =
+            request(u"../v1/phone/figures?date="_s + QDate::currentDate().toString(Qt::ISODate),
+                    {u"--oauth2-bearer"_s, session[u"token"].toString(), u"--header"_s,
+                     u"Daybook-Account: "_s + session[u"account"][u"accountId"].toString()});
+        QVERIFY2(figures[u"trackers"].isArray(), figures.toJson());
+    }
+
+    void proxyKeepsItsAddressAndNeedsNoAuthority()
+    {
+        m_server.emplace(m_folder->filePath(u"server/server.sqlite"_s),
+                         QStringList{u"--home"_s, u"--public-url"_s, u"https://example.org/daybook"_s});
+        QVERIFY(m_server->start());
+        QCOMPARE(authenticate(*m_device, u"sign-in --server "_s + printedLink(u"link"_s).link()), 0);
+        const QJsonObject pairing = run(*m_device, u"device add-phone --json"_s).json();
+        QVERIFY(pairing[u"link"].toString().startsWith(u"https://example.org/daybook/phone/#"));
+        QVERIFY(pairing[u"authority"].isNull());
+    }
+
 private:
+    static QByteArray curl(const QStringList &arguments)
+    {
+        QProcess process;
+        process.start(u"curl"_s, QStringList{u"--silent"_s, u"--noproxy"_s, u"*"_s} + arguments);
+        process.waitForFinished();
+        return process.readAllStandardOutput();
+    }
+
     static ProcessResult run(const Installation &device, const QString &command)
     {
         return device.runCli(command.split(u' '), password.toUtf8() + '\n');

@@ -1,6 +1,7 @@
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
 #include "models/store/bulkeditor.h"
+#include "models/store/deviceentries.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
@@ -76,7 +77,7 @@ private Q_SLOTS:
             {store().newId(), {{testtrackers::entryOf(rent, today, {"900"}), {}, today}}});
         QVERIFY(store().saveTracker(rent));
         QVERIFY(RecurrenceEditor(store()).skipDueItems(
-            dueItems(store(), store().trackers()->forId(rent.id), today).value()));
+            dueItems(DeviceEntries(store()), store().trackers()->forId(rent.id), today).value()));
         QCOMPARE(messageAfter("undoAction"), UndoController::tr("The skipped entries are due again."));
         QCOMPARE(messageAfter("redoAction"), UndoController::tr("The due entries were skipped again."));
     }

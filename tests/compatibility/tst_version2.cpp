@@ -2,7 +2,8 @@
 #include "app/profile/oldfiles.h"
 #include "models/calendar/accountsettings.h"
 #include "models/conversion/version2tracker.h"
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
+#include "models/store/deviceentries.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/filesearch.h"
@@ -276,7 +277,7 @@ private Q_SLOTS:
         QStringList firstItems;
         for (const QList<Tracker> trackers = unwrap(store->trackers()).listed();
              const Tracker &tracker : trackers) {
-            for (const auto items = unwrap(dueItems(*store, tracker, QDate(2026, 4, 15)));
+            for (const auto items = unwrap(dueItems(DeviceEntries(*store), tracker, QDate(2026, 4, 15)));
                  const DueItem &item : items) {
                 if (firstItems.filter(item.entry.note).isEmpty())
                     firstItems += u"%1 %2 %3"_s.arg(item.entry.note, item.entry.recordedAt.toString(),

@@ -2,9 +2,10 @@
 
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
 #include "models/store/bulkeditor.h"
+#include "models/store/deviceentries.h"
 #include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
@@ -153,7 +154,7 @@ QList<Entry> TrackerUser::entriesOf(const Tracker &tracker) const
 
 QList<DueItem> TrackerUser::dueItemsOf(const Tracker &tracker) const
 {
-    return unwrap(dueItems(*m_store, tracker, unwrap(m_store->today())));
+    return unwrap(dueItems(DeviceEntries(*m_store), tracker, unwrap(m_store->today())));
 }
 
 Tracker TrackerUser::reread(const Tracker &tracker) const

@@ -393,6 +393,15 @@ private Q_SLOTS:
             (new AddPhoneDialog(testtrackers::listOf({testtrackers::simple("Weight")}).listed(), &f.window))
                 ->open();
         });
+        add("phone authority", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new AddPhoneDialog({}, &f.window);
+            dialog->open();
+            dialog->showPairing({{},
+                                 {},
+                                 std::chrono::minutes(10),
+                                 QStringLiteral("https://192.168.1.5:8640/phone/"),
+                                 QByteArray(32, 'k')});
+        });
         add("phone code", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new AddPhoneDialog({}, &f.window);
             dialog->open();

@@ -2,6 +2,8 @@
 
 #include "models/tracker/trackerlist.h"
 #include "sync/internal/widgets/inlinemessage.h"
+#include "ui/account/authoritypage.h"
+#include "ui/account/qrcode.h"
 #include "ui/widgets/controls.h"
 #include "ui/widgets/dialogsize.h"
 
@@ -17,40 +19,9 @@
 #include <QPushButton>
 #include <QStackedWidget>
 
-#ifdef DAYBOOK_QR_CODES
-#include <qrcodegen.hpp>
-#endif
-
 namespace daybook {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-#ifdef DAYBOOK_QR_CODES
-/// Returns a QR code of about 200 logical pixels, or a null pixmap if \p text is too long.
-QPixmap qrCodePixmap(const QByteArray &text, qreal devicePixelRatio)
-{
-    constexpr int quietZone = 4; // modules; see ISO/IEC 18004
-    constexpr qsizetype maxBytes = 1000;
-    if (text.size() > maxBytes)
-        return {};
-    const auto code = qrcodegen::QrCode::encodeText(text.constData(), qrcodegen::QrCode::Ecc::LOW);
-    const int size = code.getSize() + 2 * quietZone;
-    QImage image(size, size, QImage::Format_RGB32);
-    for (int y = 0; y < size; ++y) {
-        for (int x = 0; x < size; ++x) // Some scanners cannot read inverted codes, so ignore the theme.
-            image.setPixelColor(x, y, code.getModule(x - quietZone, y - quietZone) ? Qt::black : Qt::white);
-    }
-    QPixmap pixmap = QPixmap::fromImage(image.scaledToWidth(size * qRound(200 * devicePixelRatio / size)));
-    pixmap.setDevicePixelRatio(devicePixelRatio);
-    return pixmap;
-}
-#else
-QPixmap qrCodePixmap(const QByteArray &, qreal) { return {}; }
-#endif
-
-} // namespace
 
 AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
     : QDialog(parent),
@@ -59,7 +30,8 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
       m_nameEdit(new QLineEdit(tr("Phone"))),
       m_allTrackersBox(new QCheckBox(tr("&All trackers, including future ones"))),
       m_trackerList(new QListWidget),
-      m_canReadBox(new QCheckBox(tr("Show &recent entries on the phone"))),
+      m_canReadBox(new QCheckBox(tr("Show &figures and recent entries on the phone"))),
+      m_authorityPage(new AuthorityPage),
       m_qrCode(new QLabel),
       m_instructions(createWrappingLabel()),
       m_linkEdit(new QLineEdit),
@@ -70,10 +42,11 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
     m_trackers.removeIf(std::not_fn(isAvailableOnPhone));
     m_pages->addWidget(createChoicePage());
     m_pages->addWidget(createCodePage());
+    m_pages->addWidget(m_authorityPage);
     m_message->setObjectName(u"message"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Close);
     m_submitButton = buttons->button(QDialogButtonBox::Ok);
-    m_submitButton->setText(tr("&Show Code"));
+    m_submitButton->setText(tr("&Next"));
     m_submitButton->setObjectName(u"showCodeButton"_s);
     buttons->setFocusProxy(nullptr); // Otherwise, Tab skips Close while the other button is hidden.
 
@@ -85,7 +58,7 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
 
     m_expiryTimer.setSingleShot(true);
     connect(&m_expiryTimer, &QTimer::timeout, this,
-            [this] { showError(tr("The code has expired. Choose Show Code to get a new one.")); });
+            [this] { showError(tr("The code has expired. Choose Next to get a new one.")); });
     connect(buttons, &QDialogButtonBox::accepted, this, &AddPhoneDialog::submit);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     m_submitButton->setDefault(true);
@@ -96,9 +69,7 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
 
 QWidget *AddPhoneDialog::createChoicePage()
 {
-    QLabel *introduction =
-        createWrappingLabel(tr("A phone adds entries in its browser, also offline. It needs an HTTPS address "
-                               "of the server that it trusts."));
+    QLabel *introduction = createWrappingLabel(tr("A phone adds entries in its browser, also offline."));
     m_nameEdit->setObjectName(u"nameEdit"_s);
     m_allTrackersBox->setObjectName(u"allTrackersCheckBox"_s);
     m_allTrackersBox->setChecked(true);
@@ -126,8 +97,8 @@ QWidget *AddPhoneDialog::createChoicePage()
     m_canReadBox->setObjectName(u"canReadCheckBox"_s);
     form->addRow(m_canReadBox);
     form->addRow(
-        createHintLabel(tr("The phone can then read the last entry, today’s entries and the labels of these "
-                           "trackers, from all devices. It can never read notes.")));
+        createHintLabel(tr("The phone can then read the cards of Today, the due items and the last 30 days "
+                           "of these trackers, from all devices. It can never read notes.")));
     return page;
 }
 
@@ -157,20 +128,31 @@ QWidget *AddPhoneDialog::createCodePage()
 
 void AddPhoneDialog::showPairing(const Pairing &pairing, bool isKeyPinned)
 {
-    const QString nextStep = tr("Put a proxy such as Caddy in front of the server, and set public-url to its "
-                                "address. See “Phones” in the server guide.");
+    const bool hasAuthority = !pairing.authorityFingerprint.isEmpty();
+    // The installation can take longer than a code is valid, so the next step requests a new code.
+    if (hasAuthority && !m_hasShownAuthority) {
+        m_hasShownAuthority = true;
+        m_authorityPage->setPairing(pairing);
+        m_pages->setCurrentWidget(m_authorityPage);
+        m_authorityPage->setFocus();
+        m_submitButton->setEnabled(true);
+        growToFit(*this);
+        return;
+    }
+    const QString nextStep =
+        tr("Start the server with --home, or set its public-url. See “Phones” in the server guide.");
     if (const QUrl page(pairing.pageAddress); hasLoopbackHost(page))
         m_message->showError(tr("The server’s address works only on this computer. %1").arg(nextStep));
     else if (requiresPlainHttpConsent(page))
         m_message->showError(tr("The server does not use HTTPS, so the page cannot start offline, and "
                                 "entries are sent unencrypted. %1")
                                  .arg(nextStep));
-    else if (isKeyPinned)
+    else if (isKeyPinned && !hasAuthority)
         m_message->showError(tr("A phone does not trust the server’s own certificate, so its browser warns, "
                                 "and the page cannot start offline. %1")
                                  .arg(nextStep));
 
-    m_qrCode->setPixmap(qrCodePixmap(QUrl(pairing.link()).toEncoded(), devicePixelRatioF()));
+    m_qrCode->setPixmap(qrCodePixmap(pairing.link(), devicePixelRatioF()));
     const int minutes = static_cast<int>(pairing.expiresIn.count() / 60);
     if (m_qrCode->pixmap().isNull())
         m_instructions->setText(
@@ -209,7 +191,9 @@ void AddPhoneDialog::submit()
         if (m_trackerList->item(row)->checkState() == Qt::Checked)
             chosen += m_trackers.at(row);
     }
-    const QStringList grants = phoneGrants(chosen, m_allTrackersBox->isChecked(), m_canReadBox->isChecked());
+    const QStringList grants =
+        phoneGrants(chosen, m_allTrackersBox->isChecked(),
+                    m_canReadBox->isChecked() ? PhoneReading::Figures : PhoneReading::None);
     if (m_nameEdit->text().trimmed().isEmpty())
         return showError(tr("Enter a name that identifies the phone."));
     if (chosen.isEmpty() && !m_allTrackersBox->isChecked())

@@ -16,9 +16,11 @@ class QStackedWidget;
 
 namespace daybook {
 
+class AuthorityPage;
 class InlineMessage;
 
-/// Asks which trackers a phone may use, and then shows its link as text and as a QR code.
+/// Asks which trackers a phone may use, and then shows its link as text and as a QR code. For a home server,
+/// an AuthorityPage precedes the link.
 ///
 /// The owner responds to pairingRequested() with showPairing() or showError(), and closes the dialog after
 /// the phone has connected.
@@ -49,6 +51,8 @@ private:
     QCheckBox *m_allTrackersBox;
     QListWidget *m_trackerList;
     QCheckBox *m_canReadBox;
+    AuthorityPage *m_authorityPage;
+    bool m_hasShownAuthority = false;
     QLabel *m_qrCode;
     QLabel *m_instructions;
     QLineEdit *m_linkEdit;

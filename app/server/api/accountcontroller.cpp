@@ -196,16 +196,16 @@ void AccountController::createApiToken(const ServerRequest &request, ResponseCal
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }
 
-void AccountController::createPairing(const QString &publicUrl, const ServerRequest &request,
+void AccountController::createPairing(const Pairing &page, const ServerRequest &request,
                                       ResponseCallback respond)
 {
-    const auto create = [this, publicUrl, decoded = decodeJsonBody(request, decodePairingRequest)](
+    const auto create = [this, page, decoded = decodeJsonBody(request, decodePairingRequest)](
                             Transaction &transaction, const Actor &actor) {
         if (!decoded)
             return problemResponse(decoded.error());
         Pairing pairing = m_authenticator.sessions(transaction).createPairing(actor, *decoded);
-        if (!publicUrl.isEmpty())
-            pairing.pageAddress = publicUrl + QLatin1StringView(path::webApp) + u'/';
+        pairing.pageAddress = page.pageAddress;
+        pairing.authorityFingerprint = page.authorityFingerprint;
         return jsonResponse(201, encodePairing(pairing));
     };
     m_executor.write(deviceTask(request, create, std::move(respond)));

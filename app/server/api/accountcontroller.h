@@ -29,8 +29,8 @@ public:
     void revokeCredential(CredentialGroup group, const QString &id, const ServerRequest &request,
                           ResponseCallback respond);
     void createApiToken(const ServerRequest &request, ResponseCallback respond);
-    /// \p publicUrl is ServiceOptions::publicUrl.
-    void createPairing(const QString &publicUrl, const ServerRequest &request, ResponseCallback respond);
+    /// \p page has the address and the authority of the response.
+    void createPairing(const Pairing &page, const ServerRequest &request, ResponseCallback respond);
     void pairPhone(const ServerRequest &request, ResponseCallback respond);
     /// Responds with the result of isAccountLost() for \p accountId.
     void readPhoneAccount(const QString &accountId, const ServerRequest &request, ResponseCallback respond);

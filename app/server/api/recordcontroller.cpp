@@ -64,10 +64,26 @@ RecordOperation draftOperation(const Actor &actor, const QByteArray &key, const 
         break;
     case RecordDraft::Origin::Phone:
         operation.id = phoneKeyPrefix + key;
-        operation.request.id = recordIdForPhone(actor, draft.originAccount, draft.id);
+        operation.request.id =
+            draft.sharedId.isNull() ? recordIdForPhone(actor, draft.originAccount, draft.id) : draft.sharedId;
         break;
     }
     return operation;
+}
+
+bool isIdTaken(const RecordRepository &records, const RecordOperation &creation)
+{
+    const std::optional<StoredRecord> record = records.find(creation.request.id);
+    return record && !(record->deleted && creation.restoresTombstone);
+}
+
+/// Returns the RecordDraft::sharedId that the parameters `rule` and `period` of \p request name, or null.
+RecordId sharedIdIn(const ServerRequest &request)
+{
+    const QUrlQuery query(QUrl::fromEncoded(request.target));
+    const std::optional<RecordId> rule = RecordId::fromString(query.queryItemValue(u"rule"_s));
+    const QString period = query.queryItemValue(u"period"_s);
+    return rule && isPeriodName(period) ? RecordId(QUuid::createUuidV5(rule->uuid(), period)) : RecordId();
 }
 
 /// Returns the hashes of the contents that the phone has written, as far as \p request lists them.
@@ -258,23 +274,38 @@ void RecordController::handlePhoneRead(const PhoneReader &read, const ServerRequ
     if (!read)
         return respond(unknownPathResponse());
     const QUrlQuery query(QUrl::fromEncoded(request.target));
-    const auto handler = [this, read, query](Transaction &transaction, const Actor &actor) {
+    const auto isWrite = std::make_shared<bool>(false);
+    const auto handler = [this, read, query, isWrite](Transaction &transaction, const Actor &actor) {
+        // Authentication can restart the task as a write, for which the writes of other accounts would wait.
+        *isWrite = transaction.isWritable();
+        if (*isWrite)
+            return ServerResponse{};
+        if (const auto rejection = m_authenticator.checkRateLimit(transaction, actor))
+            return *rejection;
         const RecordRepository records(transaction, m_schema, actor.id);
-        const Decoded<QByteArray> body = read(draftContext(records, actor), query);
+        const SeriesReader series(transaction, actor.id);
+        DraftContext context = draftContext(records, actor);
+        context.series = &series;
+        const Decoded<QByteArray> body = read(context, query);
         return body ? jsonResponse(200, *body) : problemResponse(body.error());
     };
-    m_executor.read(
-        makeTask(m_authenticator.withAuthAndRateLimit(request, phoneAccess, handler), std::move(respond)));
+    const auto finish = [this, read, request, isWrite,
+                         respond = std::move(respond)](ServerResponse response) {
+        if (*isWrite && response.status == 200)
+            return handlePhoneRead(read, request, respond);
+        respond(std::move(response));
+    };
+    m_executor.read(makeTask(m_authenticator.withAuth(request, phoneAccess, handler), finish));
 }
 
 void RecordController::handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request,
                                            ResponseCallback respond)
 {
 
-    const auto execute = [this, phoneId, originAccount = originAccountIn(request),
-                          knownHashes = knownHashesIn(request)](Transaction &transaction, const Actor &actor,
-                                                                const QByteArray &key) {
-        const RecordId id = recordIdForPhone(actor, originAccount, phoneId);
+    const auto execute = [this, phoneId, sharedId = sharedIdIn(request),
+                          originAccount = originAccountIn(request), knownHashes = knownHashesIn(request)](
+                             Transaction &transaction, const Actor &actor, const QByteArray &key) {
+        const RecordId id = sharedId.isNull() ? recordIdForPhone(actor, originAccount, phoneId) : sharedId;
         RecordRepository records(transaction, m_schema, actor.id);
         records.lock();
         const std::optional<StoredRecord> record = records.find(id);
@@ -336,6 +367,7 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
                                               const QByteArray &key, const RecordDraft &draft) const
 {
     RecordOperation operation = draftOperation(actor, key, draft);
+    operation.restoresTombstone = !draft.sharedId.isNull();
     RecordRepository records(transaction, m_schema, actor.id);
     records.lock();
     if (draft.equivalentRequests) {
@@ -344,7 +376,7 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
             operation.equivalentFingerprints += contentHash(request);
     }
     // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
-    if (draft.origin != RecordDraft::Origin::Device && records.find(operation.request.id))
+    if (draft.origin != RecordDraft::Origin::Device && isIdTaken(records, operation))
         return gate(transaction, actor)
             .execute(operation, Problem{ProblemCode::OperationResultExpired,
                                         u"A reading with this Idempotency-Key was already "

@@ -47,6 +47,7 @@ constexpr std::array routeTable = {
     RouteDefinition{"GET", path::phoneDefinitions, NoParameter, Endpoint::ReadPhoneDefinitions},
     RouteDefinition{"POST", path::phoneEntries, NoParameter, Endpoint::AddPhoneEntry},
     RouteDefinition{"GET", path::phoneOverview, NoParameter, Endpoint::ReadPhoneOverview},
+    RouteDefinition{"GET", path::phoneFigures, NoParameter, Endpoint::ReadPhoneFigures},
     RouteDefinition{"PUT", path::phoneEntries, RecordParameter, Endpoint::EditPhoneEntry},
     RouteDefinition{"DELETE", path::phoneEntries, RecordParameter, Endpoint::DeletePhoneEntry},
     RouteDefinition{"GET", path::startPage, NoParameter, Endpoint::ReadStartPage},

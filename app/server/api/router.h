@@ -29,6 +29,7 @@ enum class Endpoint {
     ReadPhoneAccount,
     ReadPhoneDefinitions,
     ReadPhoneOverview,
+    ReadPhoneFigures,
     EditPhoneEntry,
     AddPhoneEntry,
     DeletePhoneEntry,

@@ -14,7 +14,9 @@
 #include "sync/internal/protocol/configmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 
+#include <QCryptographicHash>
 #include <QFile>
+#include <QUrl>
 #include <QUuid>
 
 #include <atomic>
@@ -31,6 +33,27 @@ ServerResponse openApiResponse()
 {
     QFile file(u":/openapi.json"_s);
     return file.open(QIODevice::ReadOnly) ? jsonResponse(200, file.readAll()) : problemResponse({});
+}
+
+/// Returns the members of a Pairing that lead a phone to the web app. They are empty if only the sender of
+/// \p request knows the address.
+Pairing phonePageFor(const ServiceOptions &options, const ServerRequest &request)
+{
+    const QString page = QLatin1StringView(path::webApp) + u'/';
+    if (!options.publicUrl.isEmpty())
+        return {.credentialId = {}, .code = {}, .pageAddress = options.publicUrl + page};
+    const PhoneAuthority authority = options.phoneAuthority ? options.phoneAuthority() : PhoneAuthority();
+    if (authority.hosts.isEmpty())
+        return {};
+    // The computer may use a name that the authority does not permit, such as localhost.
+    QUrl server(u"https://"_s + QString::fromLatin1(request.headerValues("Host").value(0)));
+    if (!authority.hosts.contains(server.host()))
+        server.setHost(authority.hosts.first());
+    return {.credentialId = {},
+            .code = {},
+            .pageAddress = server.toString() + page,
+            .authorityFingerprint =
+                QCryptographicHash::hash(authority.certificate, QCryptographicHash::Sha256)};
 }
 
 /// Returns the detail of the first invalid member, or the detail of \p problem if it has no members.
@@ -202,7 +225,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
                                                {AccountHeader::Optional, AccessScope::AddOnly}, request,
                                                std::move(respond));
     case Endpoint::CreatePairing:
-        return d->accountController.createPairing(d->options.publicUrl, request, std::move(respond));
+        return d->accountController.createPairing(phonePageFor(d->options, request), request,
+                                                  std::move(respond));
     case Endpoint::PairPhone: return d->accountController.pairPhone(request, std::move(respond));
     case Endpoint::SignOutPhone:
         return d->accountController.signOut(AccessScope::Phone, request, std::move(respond));
@@ -214,6 +238,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
                                                    std::move(respond));
     case Endpoint::ReadPhoneOverview:
         return d->recordController.handlePhoneRead(d->options.readPhoneOverview, request, std::move(respond));
+    case Endpoint::ReadPhoneFigures:
+        return d->recordController.handlePhoneRead(d->options.readPhoneFigures, request, std::move(respond));
     case Endpoint::EditPhoneEntry:
         return d->recordController.handleDraft(d->options.decodePhoneEntry, phoneAccess, request,
                                                std::move(respond), matched.recordId);
@@ -226,6 +252,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::RedirectToWebApp: // A relative location also works under a path prefix.
         return respond({308, {}, {{"Location", "phone/"}}, {}});
     case Endpoint::ReadWebAppFile:
+        if (matched.lastSegment == u"authority.crt" && d->options.phoneAuthority)
+            return respond({200, "application/x-x509-ca-cert", {}, d->options.phoneAuthority().certificate});
         return respond(d->options.webApp.value(matched.lastSegment, unknownPathResponse()));
     case Endpoint::CreateRecord:
         return d->recordController.handleOperation(OperationType::Create, matched, request,

@@ -21,6 +21,13 @@ namespace daybook::server {
 
 class AccountService;
 
+/// The certificate authority that a phone installs to trust a home server.
+struct PhoneAuthority
+{
+    QByteArray certificate; ///< in DER format
+    QStringList hosts;      ///< the addresses and names that it permits, the most suitable first
+};
+
 /// The configuration of a Service. See HttpOptions for the network settings.
 struct ServiceOptions
 {
@@ -35,10 +42,13 @@ struct ServiceOptions
     DraftDecoder decodePhoneEntry;           ///< serves `POST` and `PUT` at `/v1/phone/entries`, if set
     PhoneReader listPhoneDefinitions;        ///< serves `GET /v1/phone/definitions`, if set
     PhoneReader readPhoneOverview;           ///< serves `GET /v1/phone/overview`, if set
+    PhoneReader readPhoneFigures;            ///< serves `GET /v1/phone/figures`, if set
     /// The responses to `GET /phone/{file}` by file name. The empty name is the start page.
     QMap<QString, ServerResponse> webApp;
     std::optional<ServerResponse> startPage; ///< the response to `GET /`
     QString publicUrl; ///< the address at which browsers reach the server; empty if it is unknown
+    /// Returns the server's own certificate authority, if set. Runs in any thread.
+    std::function<PhoneAuthority()> phoneAuthority;
     bool registrationOpen = false;
     int signUpsPerHour = 10;     ///< per client address, not counting invitations; 0 for no limit
     bool hasLocalMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`

@@ -50,6 +50,14 @@ bool isPeerOnThisMachine(const HttpStream::Socket &socket)
     return !peerError && !ownError && isSameMachine(peer.to_string(), own.to_string());
 }
 
+/// Returns the address that the peer of \p socket has connected to. An IPv4 address has its usual form.
+QString localAddressOf(const HttpStream::Socket &socket)
+{
+    error_code ignored;
+    const QString address = QString::fromStdString(socket.local_endpoint(ignored).address().to_string());
+    return address.contains(u'.') ? address.section(u':', -1) : address;
+}
+
 /// Returns the response to a CORS preflight request. The wildcard does not cover Authorization.
 ServerResponse preflightResponse()
 {
@@ -94,12 +102,25 @@ HttpConnection::HttpConnection(HttpStream::Socket socket, QString peerAddress,
 
 HttpConnection::~HttpConnection() { m_context->registry.remove(this); }
 
+/// Applies HttpOptions::selectCertificate during the handshake of \p connection. Returns 1 to continue.
+int HttpConnection::useSelectedCertificate(SSL *tls, void *connection)
+{
+    const auto *self = static_cast<const HttpConnection *>(connection);
+    const QByteArray certificate = self->m_context->selectCertificate(
+        QString::fromLatin1(SSL_get_servername(tls, TLSEXT_NAMETYPE_host_name)),
+        localAddressOf(self->m_socket));
+    const auto *bytes = reinterpret_cast<const unsigned char *>(certificate.constData());
+    return certificate.isEmpty() ? 1 : SSL_use_certificate_ASN1(tls, bytes, int(certificate.size()));
+}
+
 void HttpConnection::start()
 {
     net::dispatch(m_socket.get_executor(), [self = shared_from_this()] {
         error_code ignored;
         self->m_socket.set_option(net::ip::tcp::no_delay(true), ignored);
         self->m_isPeerOnThisMachine = isPeerOnThisMachine(self->m_socket);
+        if (SSL *tls = self->m_stream.tlsHandle(); tls && self->m_context->selectCertificate)
+            SSL_set_cert_cb(tls, useSelectedCertificate, self.get());
         self->startDeadline(self->m_context->limits.requestTimeout);
         self->m_stream.async_handshake([self](error_code error) {
             if (error || self->m_deadlineExpired)

@@ -23,6 +23,7 @@ struct HttpContext
                 HttpHandler httpHandler, std::weak_ptr<boost::asio::io_context> ioContext)
         : limits(options.limits),
           allowedOrigins(options.allowedOrigins),
+          selectCertificate(options.selectCertificate),
           requestRejected(options.requestRejected),
           handler(std::move(httpHandler)),
           io(std::move(ioContext)),
@@ -35,6 +36,7 @@ struct HttpContext
 
     const HttpLimits limits;
     const QByteArrayList allowedOrigins;
+    const decltype(HttpOptions::selectCertificate) selectCertificate;
     const std::function<void(const Problem &, const QString &)> requestRejected;
     const HttpHandler handler;
     const std::weak_ptr<boost::asio::io_context> io;
@@ -70,6 +72,7 @@ public:
 private:
     enum class Phase { Idle, Reading, Handling, Writing, Lingering };
 
+    static int useSelectedCertificate(SSL *tls, void *connection);
     void awaitRequest();
     void readHeader();
     void receive(std::size_t maxBytes, void (HttpConnection::*next)());

@@ -43,6 +43,10 @@ struct HttpOptions
     HttpLimits limits = {};
     QString addressOption = QStringLiteral("--listen"); ///< the option to suggest if listening fails
 
+    /// Returns the DER certificate for a new connection, which must have the key `tlsKey`, or an empty array
+    /// for `tlsCertificate`. The server name is empty unless the client has sent one. Called from an I/O
+    /// thread. Optional.
+    std::function<QByteArray(const QString &serverName, const QString &localAddress)> selectCertificate = {};
     /// Called from an I/O thread for each request that is rejected before it reaches the handler. Optional.
     std::function<void(const Problem &, const QString &peer)> requestRejected = {};
     /// Called from an I/O thread when the number of open connections changes. Optional.

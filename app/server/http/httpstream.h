@@ -25,6 +25,7 @@ public:
 
     executor_type get_executor() { return m_socket.get_executor(); }
     Socket &socket() { return m_socket; }
+    SSL *tlsHandle() { return m_tls ? m_tls->native_handle() : nullptr; }
 
     // Without TLS, the handshake and the shutdown complete immediately.
     template<typename Handler>

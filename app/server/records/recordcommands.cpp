@@ -95,6 +95,8 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
 
     const bool isDelete = type == OperationType::Delete;
     const bool isLastWriter = existing->lastOperationId == operation.id;
+    if (operation.restoresTombstone && existing->deleted)
+        return changeRecord(records, *existing, operation, now);
     if (isLastWriter || type == OperationType::Create) {
         if (existing->deleted == isDelete && operation.fingerprintWith(existing->resource.fields) ==
                                                  operation.fingerprintWith(operation.request.fields))

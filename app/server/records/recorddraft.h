@@ -1,9 +1,11 @@
 #pragma once
 
+#include "app/server/records/seriesreader.h"
 #include "sync/internal/protocol/recordmessages.h"
 
 #include <DaybookSync/Record>
 
+#include <QRegularExpression>
 #include <QUrlQuery>
 
 #include <functional>
@@ -16,6 +18,14 @@ inline constexpr int entryRequestSchemaVersion = 1;
 /// Ends the stored fingerprint of a request to `/v1/entries`. After the entry has been deleted, nothing else
 /// distinguishes its operation from that of a computer; see carryOverChanges().
 inline constexpr QByteArrayView entryRequestMark("#entries");
+
+/// Returns true if \p text consists of the characters of an Occurrence::period. The name from which the ID of
+/// any other record is derived has further characters.
+inline bool isPeriodName(const QString &text)
+{
+    static const QRegularExpression pattern(QStringLiteral("\\A[0-9W-]+\\z"));
+    return pattern.match(text).hasMatch();
+}
 
 /// The data with which the server completes a RecordDraft.
 struct DraftContext
@@ -30,6 +40,7 @@ struct DraftContext
         latest;
     /// Returns the record with an ID, unless it is missing or deleted.
     std::function<std::optional<Record>(const RecordId &)> record;
+    const SeriesReader *series = nullptr; ///< only for a PhoneReader
     QString accountId;
     QString sender;          ///< the name of the API token or device, which outlives a change of the secret
     bool isApiToken = false; ///< the sender is neither a signed-in device nor a phone
@@ -56,7 +67,10 @@ struct RecordDraft
     };
 
     Origin origin = Origin::Device;
-    RecordId id = {};         ///< from the request; null for a sensor
+    RecordId id = {}; ///< from the request; null for a sensor
+    /// If set, the ID that every device gives this record, which replaces the one of the origin. A deleted
+    /// record with this ID is restored.
+    RecordId sharedId = {};
     QUuid originAccount = {}; ///< the account in which a phone first saved the entry; null for this account
     Collection collection;
     /// The content of the request. The fingerprint covers only this content, so that a retry is recognized

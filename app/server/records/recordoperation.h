@@ -14,6 +14,7 @@ struct RecordOperation
     QByteArray fingerprint;                     ///< hash of the canonical request
     Decoded<qint64> expectedVersion = 0;        ///< If-Match or its error; unused in a create
     QByteArrayList equivalentFingerprints = {}; ///< stored fingerprints that also count as this request
+    bool restoresTombstone = false;             ///< a create then replaces a deleted record with the same ID
 
     /// Returns the fingerprint that the request would have if its content were \p fields.
     QByteArray fingerprintWith(const Fields &fields) const;

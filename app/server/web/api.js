@@ -110,8 +110,8 @@ export async function send(session, method, path, headers, body) {
 
   const reply = await request(method, path, {...headers, ...credentialsOf(session)}, body);
   const delayMs = requestedDelayMs(reply);
-  // The quota does not delay downloads and deletions.
-  if (delayMs > 0 && reply.json.code !== 'QUOTA_EXCEEDED') {
+  // The quota does not delay downloads and deletions, and failed figures do not delay new entries.
+  if (delayMs > 0 && reply.json.code !== 'QUOTA_EXCEEDED' && !path.startsWith('figures')) {
     const reason = reply.json.code === 'ACCOUNT_DISABLED' ? 'disabled' : 'busy';
     await store.updateSession(session, {delay: {from: Date.now(), until: Date.now() + delayMs, reason}});
     throw new Problem(reason);

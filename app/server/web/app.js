@@ -2,18 +2,23 @@
 
 import {disconnect, lostAccountNotice, revokeFileUrls, saveAsFile} from './accounts.js';
 import {pair} from './api.js';
-import {entryRow, trackerCard} from './cards.js';
+import {trackerCard} from './cards.js';
 import {byId, element, renderList, setText} from './dom.js';
-import {newEntry} from './entry.js';
+import {findRepeatedDose} from './doubts.js';
+import {failedStates, isEditable, newEntry} from './entry.js';
+import {doseAt, doseName} from './figures.js';
 import {EntryForm} from './form.js';
+import {entryRow} from './rows.js';
 import * as store from './store.js';
 import {SyncLoop} from './sync.js';
 import {Problem, errorText, language, tr} from './text.js';
-import {currentTimestamp, dayMs, formatAge, formatDate, formatValues} from './values.js';
+import {currentTimestamp, dayMs, formatAge, formatDate, formatValues, instantOf} from './values.js';
 
 const doubleTapMs = 500;
 const undoMs = 10_000;
 const refreshMs = 20_000;
+/** Within this time, another rating corrects the previous one. */
+const ratingCorrectionMs = 120_000;
 const maxClockErrorMs = 300_000;
 /** After a longer time without a response, a wrong clock is the more likely cause. */
 const maxOfflineMs = 365 * dayMs;
@@ -37,20 +42,19 @@ const form = new EntryForm({home: () => home, save: saveForm, onClosed: reload})
 
 // --- Actions ---
 
+let lastAttempt = Promise.resolve();
+
 /**
  * Runs the user's `action`, shows its error, and sends its changes.
  * @param {() => Promise<unknown>} action
  */
-async function attempt(action) {
+function attempt(action) {
   setText('error', '');
-  try {
-    await action();
-  } catch (error) {
-    hideToast();
+  lastAttempt = action().then(() => {}, error => {
+    showToast();
     setText('error', errorText(error));
     scrollTo(0, 0);
-  }
-  sync.sendNow();
+  }).then(() => sync.sendNow());
 }
 
 let lastTap = {target: '', time: 0};
@@ -67,46 +71,62 @@ function isDoubleTap(target) {
 }
 
 let toastTimer = 0;
-
-function hideToast() {
-  clearTimeout(toastTimer);
-  setText('toast-text', '');
-  byId('undo').hidden = true;
-  byId('undo').onclick = null;
-}
+/** @type {string | undefined} The record id of the entry that the toast calls saved. */
+let savedId;
 
 /**
- * @param {string} accountId
- * @param {Tracker} tracker
- * @param {Content} content
- * @param {() => Promise<unknown>} undo
+ * Shows `text` for some seconds, with an Undo button if there is an `undo`. Without arguments, hides both.
+ * @param {string} text
+ * @param {() => Promise<unknown>} [undo]
  */
-function showSaved(accountId, tracker, content, undo) {
-  if (accountId !== home?.session.accountId) // The session has ended during the write.
-    return;
-  hideToast();
-  setText('error', '');
-  setText('toast-text', tr('saved', [tracker.name, ...formatValues(tracker, content.values)].join(' · ')));
-  byId('undo').hidden = false;
+function showToast(text = '', undo) {
+  clearTimeout(toastTimer);
+  savedId = undefined;
+  setText('toast-text', text);
+  byId('undo').hidden = !undo;
   byId('undo').onclick = () => {
-    if (isDoubleTap('undo'))
+    if (!undo || isDoubleTap('undo'))
       return;
-    hideToast();
+    showToast();
     attempt(undo);
   };
-  toastTimer = setTimeout(hideToast, undoMs);
+  if (text)
+    toastTimer = setTimeout(showToast, undoMs);
 }
 
 /**
- * @param {string} accountId
- * @param {Tracker} tracker
- * @param {Content} content
+ * @param {TextKey} key
+ * @param {Entry} entry
+ * @param {() => Promise<unknown>} [undo]
+ */
+function report(key, {accountId, tracker, content}, undo) {
+  if (accountId !== home?.session.accountId) // The session has ended during the write.
+    return;
+  setText('error', '');
+  showToast(tr(key, [tracker.name, ...formatValues(tracker, content.values)].join(' · ')), undo);
+}
+
+/**
+ * @param {Entry} entry
  * @param {string} [draftTarget]
  */
-async function addEntry(accountId, tracker, content, draftTarget) {
+async function addEntry(entry, draftTarget) {
   listLimit = initialListLimit;
-  const entry = await store.addEntry(newEntry(accountId, tracker, content), draftTarget);
-  showSaved(accountId, tracker, content, () => store.deleteEntry(entry));
+  await store.addEntry(entry, draftTarget);
+  report('saved', entry, () => store.deleteEntry(entry).then(() => report('removedEntry', entry)));
+  savedId = entry.recordId;
+}
+
+/**
+ * @param {Entry} entry
+ * @param {Tracker} tracker
+ * @param {Content} content
+ */
+async function editEntry(entry, tracker, content) {
+  const previous = await store.editEntry(entry, tracker, content);
+  const undo = () => store.editEntry(entry, previous.tracker, previous.content).then(() => report('restoredEntry', previous));
+  report('saved', {...entry, tracker, content}, undo);
+  savedId = entry.recordId;
 }
 
 /**
@@ -114,26 +134,65 @@ async function addEntry(accountId, tracker, content, draftTarget) {
  * @param {Content} content
  */
 async function saveForm({accountId, target, tracker, entry}, content) {
-  if (entry) {
-    const previous = await store.editEntry(entry, tracker, content);
-    showSaved(accountId, tracker, content, () => store.editEntry(entry, previous.tracker, previous.content));
-  } else {
-    await addEntry(accountId, tracker, content, target);
-  }
+  await (entry ? editEntry(entry, tracker, content) : addEntry(newEntry(accountId, tracker, content), target));
   sync.sendNow();
   // The next form must not find the removed draft.
   await reload();
 }
 
+/**
+ * Adds an entry with one tap, after a question if there is a reason for `doubt` or it repeats a dose.
+ * @param {Tracker} tracker
+ * @param {Omit<Content, 'tracker'>} members
+ * @param {{doubt?: string, recordId?: string}} options
+ */
+function addByTap(tracker, members, {doubt, recordId} = {}) {
+  if (!home || isDoubleTap(tracker.id))
+    return;
+  const content = {tracker: tracker.id, ...members};
+  const question = doubt ?? findRepeatedDose(tracker, content, home.summaries.get(tracker.id));
+  if (question && !confirm(`${question}\n${tr('confirmUnlikely')}`))
+    return;
+  const entry = newEntry(home.session.accountId, tracker, question ? {...content, confirmed: true} : content);
+  attempt(() => addEntry({...entry, recordId: recordId ?? entry.recordId}));
+}
+
+let lastRating = Promise.resolve();
+
+/**
+ * Records a rating, or corrects the one that this phone has just recorded.
+ * @param {Tracker} tracker
+ * @param {Value} value
+ */
+async function rate(tracker, value) {
+  await lastAttempt; // The previous tap may still be saving.
+  await reload();
+  const summary = home?.summaries.get(tracker.id);
+  const previous = summary?.own.find(({recordId}) => recordId === summary.today[0]?.id);
+  const isCorrection = previous && isEditable(previous) && previous.content.values.length === 1
+    && Math.abs(Date.now() - instantOf(previous.content.recordedAt)) < ratingCorrectionMs;
+  if (!isCorrection)
+    actions.add(tracker, value);
+  else if (previous.content.values[0].number !== value.number && !isDoubleTap(`${tracker.id} ${value.number}`))
+    attempt(() => editEntry(previous, tracker, {...previous.content, values: [value]}));
+}
+
 /** @type {import('./cards.js').Actions} */
 const actions = {
   open: tracker => form.open(tracker),
-  add(tracker, value) {
-    const accountId = home?.session.accountId;
-    const content = {tracker: tracker.id, values: [value], recordedAt: currentTimestamp()};
-    if (accountId && !isDoubleTap(tracker.id))
-      attempt(() => addEntry(accountId, tracker, content));
+  add: (tracker, value) => addByTap(tracker, {values: [value], recordedAt: currentTimestamp()}),
+  rate(tracker, value) {
+    lastRating = lastRating.then(() => rate(tracker, value));
   },
+  take(tracker, dose, value) {
+    const recordedAt = currentTimestamp();
+    // A late dose can be nearer to the next time.
+    addByTap(tracker, {values: [value], recordedAt, dose: doseAt([dose], recordedAt) ? undefined : doseName(dose)});
+  },
+  confirmDue(tracker, {id, hasSimilarEntry, ...members}) {
+    addByTap(tracker, members, {doubt: hasSimilarEntry ? tr('confirmSimilar') : undefined, recordId: id});
+  },
+  keep: entry => attempt(() => editEntry(entry, entry.tracker, {...entry.content, confirmed: true})),
   toggleList({id}) {
     openListId = openListId === id ? undefined : id;
     render();
@@ -146,7 +205,7 @@ const actions = {
   remove(entry, description) {
     if (!confirm(tr(entry.state === 'superseded' ? 'confirmDiscardEdit' : 'confirmDeletion', description)))
       return;
-    hideToast();
+    showToast();
     attempt(() => store.deleteEntry(entry));
   },
 };
@@ -156,6 +215,13 @@ const actions = {
 /** @returns {'pairing' | 'home'} */
 const currentPage = () => home && location.hash === '' ? 'home' : 'pairing';
 
+/** @type {(download: Download, today: Day) => boolean} */
+const isCurrent = ({fetchedAt, date}, today) =>
+  Math.abs(Date.now() - fetchedAt) < maxOverviewAgeMs && date === today.date && sync.state !== 'failed';
+
+/** @param {store.Home} state */
+const areFiguresCurrent = ({session: {figures}, today}) => Boolean(figures && isCurrent(figures, today) && !sync.haveFiguresFailed);
+
 /**
  * @param {store.Home} state
  * @returns {import('./cards.js').Coverage}
@@ -163,8 +229,7 @@ const currentPage = () => home && location.hash === '' ? 'home' : 'pairing';
 function coverageOf({session: {overview}, today}) {
   if (!overview)
     return 'phoneOnly';
-  const isRecent = Math.abs(Date.now() - overview.fetchedAt) < maxOverviewAgeMs && overview.date === today.date;
-  return isRecent && sync.state !== 'failed' ? 'current' : 'outdated';
+  return isCurrent(overview, today) ? 'current' : 'outdated';
 }
 
 /**
@@ -191,9 +256,12 @@ function syncProblemText(queuedCount) {
 /** @param {store.Home} state */
 function overviewAgeText(state) {
   const {session} = state;
-  if (!session.overview || coverageOf(state) === 'current')
-    return '';
-  return isClockWrong(session) ? tr('overviewOutdated') : tr('overviewAge', formatAge(Date.now() - session.overview.fetchedAt));
+  const outdated = session.figures && !areFiguresCurrent(state) ? session.figures : coverageOf(state) === 'outdated' && session.overview;
+  const failure = sync.haveFiguresFailed && sync.state === 'online' ? [tr('figuresFailed')] : [];
+  if (!outdated)
+    return failure.join();
+  const age = isClockWrong(session) ? tr('overviewOutdated') : tr('overviewAge', formatAge(Date.now() - outdated.fetchedAt));
+  return [...failure, age].join(' ');
 }
 
 /** @param {store.Home} state */
@@ -226,7 +294,8 @@ function trackerItems(state) {
   return trackers.flatMap((tracker, index) => {
     const coverage = hasOverview(state.session, tracker) ? coverageOf(state) : 'phoneOnly';
     const summary = /** @type {Summary} */ (summaries.get(tracker.id));
-    const card = trackerCard(tracker, summary, {today, coverage, isListOpen: tracker.id === openListId}, actions);
+    const context = {today, coverage, areFiguresCurrent: areFiguresCurrent(state), isListOpen: tracker.id === openListId};
+    const card = trackerCard(tracker, summary, context, actions);
     const startsGroup = tracker.group && tracker.group !== trackers[index - 1]?.group;
     return startsGroup ? [{data: [tracker.group, index], create: () => element('h2', {}, tracker.group)}, card] : [card];
   });
@@ -256,6 +325,9 @@ function render() {
   setText('account', state.session.username);
   setText('date', formatDate(state.today.date, {weekday: 'long', month: 'long', day: 'numeric'}));
   renderStatus(state);
+  const refused = state.listed.find(({recordId, state: entryState}) => recordId === savedId && failedStates.includes(entryState));
+  if (refused)
+    report('notSaved', refused);
   renderList('accounts', state.lostAccounts.map(account => lostAccountNotice(account, state.session, attempt)));
   renderList('drafts', state.drafts.map(draftNotice));
   renderList('trackers', trackerItems(state));
@@ -268,7 +340,7 @@ function render() {
 /** Removes all data of the previous session from the page, also from its hidden parts. */
 function clearPage() {
   form.close();
-  hideToast();
+  showToast();
   revokeFileUrls();
   listLimit = initialListLimit;
   openListId = undefined;

@@ -1,10 +1,12 @@
-// Creates the cards of the trackers and the rows of entries.
+// Creates the cards of the trackers.
 
-import {element, trackerIcon} from './dom.js';
-import {failedStates, isEditable, isQueued} from './entry.js';
+import {dailyChart} from './chart.js';
+import {button, element, joined, trackerIcon} from './dom.js';
+import {dueRows, shownDoses} from './dueitems.js';
+import {describeReading, impossibleText, readingRow} from './rows.js';
 import {numberOf, readingOf} from './summary.js';
 import {tr} from './text.js';
-import {formatDayAndTime, formatTime, formatValue, formatValues} from './values.js';
+import {formatDate, formatDayAndTime, formatTime, formatValue, formatValues} from './values.js';
 
 /** @typedef {import('./dom.js').Item} Item */
 
@@ -12,6 +14,10 @@ import {formatDayAndTime, formatTime, formatValue, formatValues} from './values.
  * @typedef {object} Actions
  * @property {(tracker: Tracker) => void} open
  * @property {(tracker: Tracker, value: Value) => void} add
+ * @property {(tracker: Tracker, value: Value) => void} rate
+ * @property {(tracker: Tracker, dose: ScheduledDose, value: Value) => void} take
+ * @property {(tracker: Tracker, item: DueItem) => void} confirmDue
+ * @property {(entry: Entry) => void} keep Confirms that a dose repeats no other.
  * @property {(tracker: Tracker) => void} toggleList
  * @property {(entry: Entry) => void} edit
  * @property {(entry: Entry, description: string) => void} remove
@@ -22,117 +28,17 @@ import {formatDayAndTime, formatTime, formatValue, formatValues} from './values.
  * @typedef {'current' | 'outdated' | 'phoneOnly'} Coverage
  */
 
+/**
+ * @typedef {object} CardContext
+ * @property {Day} today
+ * @property {Coverage} coverage
+ * @property {boolean} areFiguresCurrent
+ * @property {boolean} isListOpen
+ */
+
 const maxRatingWords = 5;
+const maxNamedEntries = 5;
 
-/** @param {(string | false | undefined)[]} parts */
-const joined = (...parts) => parts.filter(Boolean).join(' · ');
-
-/**
- * @param {Partial<HTMLButtonElement>} properties
- * @param {string} text
- * @param {string} accessibleName
- */
-function button(properties, text, accessibleName) {
-  const node = element('button', properties, text);
-  node.setAttribute('aria-label', accessibleName);
-  return node;
-}
-
-// --- Entries ---
-
-/**
- * @param {Entry} entry
- * @returns {'pending' | 'deleting' | 'synced' | 'rejected'}
- */
-function badgeOf(entry) {
-  if (entry.deletionKey)
-    return 'deleting';
-  if (failedStates.includes(entry.state))
-    return 'rejected';
-  return isQueued(entry) ? 'pending' : 'synced';
-}
-
-/**
- * @param {Entry} entry
- * @param {string} description
- * @param {string} list Makes the ids of the buttons unique.
- * @param {Actions} actions
- */
-function entryButtons(entry, description, list, actions) {
-  /** @type {(key: TextKey, onclick: () => void) => HTMLElement} */
-  const create = (key, onclick) =>
-    button({id: `${list}-${key}-${entry.id}`, className: `compact plain ${key}`, onclick}, tr(key), `${tr(key)}: ${description}`);
-  const remove = () => actions.remove(entry, description);
-  if (entry.state === 'superseded')
-    return [create('discard', remove)];
-  if (!isEditable(entry) || entry.error === 'notDeleted')
-    return [];
-  return [create('edit', () => actions.edit(entry)), create('delete', remove)];
-}
-
-/**
- * Returns a row for the list of this phone's entries.
- * @param {Entry} entry
- * @param {import('./store.js').Home} home
- * @param {Actions} actions
- * @returns {Item}
- */
-export function entryRow(entry, {session, today}, actions) {
-  const {content, error} = entry;
-  const tracker = session.trackers?.find(({id}) => id === content.tracker) ?? entry.tracker;
-  const values = joined(...formatValues(entry.tracker, content.values));
-  const time = formatDayAndTime(content.recordedAt, today);
-  const badge = badgeOf(entry);
-  // The style sheet shows two lines, but the browser would lay out the whole text.
-  const note = entry.state === 'rejected' ? content.note : content.note?.slice(0, 2000);
-  const create = () => {
-    const row = element('li', {className: 'row'},
-      trackerIcon(tracker),
-      element('div', {},
-        element('strong', {}, tracker.name), ` ${values}`,
-        element('small', {className: 'note'}, joined(content.label, note)),
-        element('small', {}, `${time} `, element('span', {className: 'badge'}, tr(badge))),
-        error && element('small', {className: 'error'}, tr(error))),
-      ...entryButtons(entry, `${tracker.name} ${values}, ${time}`, 'recent', actions));
-    row.dataset.state = badge;
-    return row;
-  };
-  return {data: [entry.id, content, badge, error, tracker, time], create};
-}
-
-/**
- * Returns true if `reading` shows that another device has changed `entry`.
- * @param {Entry} entry
- * @param {Reading} reading
- */
-function isChangedElsewhere(entry, reading) {
-  const own = readingOf(entry);
-  const hasOtherNumber = reading.values.some(({field, unit, number}) =>
-    own.values.some(value => value.field === field && value.unit === unit && value.number !== number));
-  return hasOtherNumber || (own.label ?? '') !== (reading.label ?? '');
-}
-
-/** @type {(tracker: Tracker, reading?: Reading) => string | undefined} */
-const impossibleText = (tracker, reading) =>
-  reading?.impossibleValues && tr('impossible', joined(...formatValues(tracker, reading.impossibleValues)));
-
-/**
- * @param {Tracker} tracker
- * @param {Reading} reading
- * @param {Summary} summary
- * @param {Actions} actions
- */
-function todayRow(tracker, reading, summary, actions) {
-  const entry = summary.own.find(({recordId}) => recordId === reading.id);
-  const time = formatTime(reading.recordedAt);
-  const text = joined(...formatValues(tracker, reading.values), impossibleText(tracker, reading), reading.label) || tr('note');
-  const hasButtons = entry && entry.state !== 'superseded' && !isChangedElsewhere(entry, reading);
-  return element('li', {className: 'row'},
-    element('div', {}, element('span', {className: 'reading'}, text), element('small', {}, time)),
-    ...hasButtons ? entryButtons(entry, `${tracker.name} ${text}, ${time}`, 'today', actions) : []);
-}
-
-// --- Trackers ---
 
 /**
  * Returns true if an entry of `tracker` is only a part of its day's value. A payment has a meaning of its own.
@@ -207,6 +113,55 @@ function cardTexts(tracker, summary, coverage, today) {
 }
 
 /**
+ * Returns the lines that say how the server's figures differ from the present state.
+ * @param {Tracker} tracker
+ * @param {CardState} state
+ * @param {Day} today
+ */
+function figureNotes(tracker, {card, added, removed}, today) {
+  /** @type {(key: TextKey, readings: Reading[]) => string | false} */
+  const list = (key, readings) => {
+    const names = readings.slice(0, maxNamedEntries)
+      .map(reading => `${describeReading(tracker, reading)} (${formatDayAndTime(reading.recordedAt, today)})`);
+    const rest = readings.length > maxNamedEntries ? [tr('andMore', readings.length - maxNamedEntries)] : [];
+    return readings.length > 0 && tr(key, [...names, ...rest].join('; '));
+  };
+  // Words such as "today" refer to the day of the figures.
+  const ofOtherDay = card.day !== today.date
+    && tr('figuresOf', formatDate(card.day, {weekday: 'short', month: 'short', day: 'numeric'}), joined(card.value, card.when, card.target));
+  return [ofOtherDay, list('notIncluded', added.map(readingOf)), list('stillIncluded', removed)].flatMap(text => text || []);
+}
+
+/**
+ * @param {Card} card
+ * @param {string} color
+ */
+function progressBar({progress, exceedsTarget}, color) {
+  if (progress === undefined)
+    return undefined;
+  const bar = element('span', {});
+  bar.style.width = `${progress}%`;
+  bar.style.backgroundColor = exceedsTarget ? 'var(--error)' : color;
+  return element('span', {className: 'progress'}, bar);
+}
+
+/**
+ * Returns the elements that the toggle of a card shows.
+ * @param {Tracker} tracker
+ * @param {Summary} summary
+ * @param {Day} today
+ * @param {Actions} actions
+ */
+function listElements(tracker, summary, today, actions) {
+  const {figures} = summary;
+  const rows = (figures?.entries ?? summary.today).map(reading =>
+    readingRow(tracker, reading, figures ? formatDayAndTime(reading.recordedAt, today) : formatTime(reading.recordedAt), summary, actions));
+  if (figures?.card.hasMoreEntries || figures?.entries.length === 0)
+    rows.push(element('li', {className: 'hint'}, tr(rows.length > 0 ? 'moreOnComputer' : 'noneIn30Days')));
+  return [figures && dailyChart(figures.card, tracker.color), rows.length > 0 && element('ul', {className: 'today'}, ...rows)];
+}
+
+/**
  * @param {Tracker} tracker
  * @param {Value} value
  * @param {boolean} isDone
@@ -242,7 +197,7 @@ function ratingButtons(tracker, chosen, actions) {
       id: `rate-${tracker.id}-${value.number}`,
       className: value.number === chosen ? 'primary' : '',
       // As on the desktop, the chosen rating is not recorded again.
-      onclick: value.number === chosen ? null : () => actions.add(tracker, value),
+      onclick: value.number === chosen ? null : () => actions.rate(tracker, value),
     }, caption, tr('addValue', formatValue(tracker.fields[0], value), tracker.name));
   }));
 }
@@ -250,23 +205,31 @@ function ratingButtons(tracker, chosen, actions) {
 /**
  * @param {Tracker} tracker
  * @param {Summary} summary
- * @param {{today: Day, coverage: Coverage, isListOpen: boolean}} context
+ * @param {CardContext} context
  * @param {Actions} actions
  * @returns {Item}
  */
-export function trackerCard(tracker, summary, {today, coverage, isListOpen}, actions) {
+export function trackerCard(tracker, summary, context, actions) {
+  const {today, coverage, isListOpen} = context;
+  const {figures} = summary;
+  const card = figures?.card.day === today.date ? figures.card : undefined;
   const texts = cardTexts(tracker, summary, coverage, today);
+  if (card)
+    Object.assign(texts, {headline: card.value, detail: card.when, isEmpty: false});
+  const notes = figures ? figureNotes(tracker, figures, today) : [];
   texts.detail = joined(texts.detail, impossibleText(tracker, summary.known.find(reading => reading.impossibleValues)));
   const isRating = tracker.subject === 'mood' && tracker.fields[0].input === 'rating';
   const rating = isRating && summary.today[0] ? numberOf(summary.today[0], tracker.fields[0]) : undefined;
   const count = summary.today.length + (summary.hasMoreToday ? '+' : '');
-  const toggleText = summary.today.length > 0 && tr('todayCount', count);
+  const toggleText = figures ? tr('last30Days') : summary.today.length > 0 && tr('todayCount', count);
 
   const create = () => {
     const main = element('button', {id: `open-${tracker.id}`, className: 'open', onclick: () => actions.open(tracker)},
       element('span', {className: 'title'}, trackerIcon(tracker), element('span', {className: 'tracker'}, tracker.name)),
       element('span', {className: texts.isEmpty ? 'headline empty' : 'headline'}, texts.headline),
-      element('small', {className: 'detail'}, texts.detail));
+      element('small', {className: 'detail'}, texts.detail),
+      card && progressBar(card, tracker.color),
+      card?.target && element('small', {className: 'target'}, card.target));
     let add;
     if (tracker.oneTapValue && !isRating)
       add = oneTapButton(tracker, tracker.oneTapValue, texts.isDone, actions);
@@ -278,12 +241,15 @@ export function trackerCard(tracker, summary, {today, coverage, isListOpen}, act
       {id: `list-${tracker.id}`, className: 'plain toggle', onclick: () => actions.toggleList(tracker)}, toggleText);
     if (toggle)
       toggle.setAttribute('aria-expanded', String(isListOpen));
-    const rows = isListOpen ? summary.today.map(reading => todayRow(tracker, reading, summary, actions)) : [];
+    const due = figures ? dueRows(tracker, summary, figures, context, actions) : [];
     return element('section', {className: 'card'},
       element('div', {className: 'row'}, main, add),
       toggle,
       isRating && ratingButtons(tracker, rating, actions),
-      rows.length > 0 && element('ul', {className: 'today'}, ...rows));
+      due.length > 0 && element('ul', {className: 'due-items'}, ...due),
+      ...notes.map(text => element('small', {className: 'figure-note'}, text)),
+      ...isListOpen ? listElements(tracker, summary, today, actions) : []);
   };
-  return {data: [tracker, texts, rating, toggleText, isListOpen && [summary.today, summary.own]], create};
+  const figureData = figures && [figures.card, figures.due, shownDoses(figures, today), notes, context, summary.own];
+  return {data: [tracker, texts, rating, toggleText, figureData, isListOpen && [summary.today, summary.own]], create};
 }

@@ -25,6 +25,20 @@ export function element(tag, properties, ...children) {
   return node;
 }
 
+/** @param {(string | false | undefined)[]} parts */
+export const joined = (...parts) => parts.filter(Boolean).join(' · ');
+
+/**
+ * @param {Partial<HTMLButtonElement>} properties
+ * @param {string} text
+ * @param {string} accessibleName
+ */
+export function button(properties, text, accessibleName) {
+  const node = element('button', properties, text);
+  node.setAttribute('aria-label', accessibleName);
+  return node;
+}
+
 /**
  * Sets the text of the element `id`. Skips an equal text, which a screen reader would announce again.
  * @param {string} id

@@ -2,7 +2,7 @@
 
 import {element} from './dom.js';
 import {Problem, tr} from './text.js';
-import {formatForInput, parseThousandths, partsByInput, splitNumber, unitSymbol} from './values.js';
+import {formatForInput, isCurrency, parseCalculation, parseThousandths, partsByInput, splitNumber, unitSymbol} from './values.js';
 
 /**
  * @typedef {object} Editor
@@ -30,10 +30,11 @@ const shownText = input => input.value || input.placeholder;
 /**
  * @param {HTMLInputElement} input
  * @param {Field} field
+ * @param {typeof parseThousandths} parse
  */
-function readThousandths(input, {unit}) {
+function readThousandths(input, {unit}, parse = parseThousandths) {
   try {
-    return parseThousandths(shownText(input), unit);
+    return parse(shownText(input), unit);
   } catch (error) {
     return reject(input, error);
   }
@@ -93,6 +94,15 @@ function signButton(field, input) {
   return button;
 }
 
+/**
+ * The input adds the minus sign by itself, so that sign applies to the whole calculation.
+ * @type {typeof parseThousandths}
+ */
+function parseNegativeSpending(text, unit) {
+  const magnitude = parseCalculation(text.replace(/^\s*[-−](?![-−])/, ''), unit);
+  return magnitude && /^\s*[-−]/.test(text) ? -magnitude : magnitude;
+}
+
 /** @type {(field: Field, number: number | undefined) => Editor} */
 function numberEditor(field, number) {
   const emptyText = field.spendingIsNegative ? '-' : '';
@@ -104,7 +114,7 @@ function numberEditor(field, number) {
   return {
     node: element('div', {className: hasSign ? 'row' : 'narrow'}, label, hasSign && signButton(field, input)),
     read() {
-      const thousandths = readThousandths(input, field);
+      const thousandths = readThousandths(input, field, field.spendingIsNegative ? parseNegativeSpending : parseCalculation);
       return thousandths === undefined ? undefined : thousandths / 1000;
     },
   };
@@ -194,4 +204,50 @@ export function createEditors(tracker, numbers) {
   if (incomeIndex > 0 && (numbers[0] === undefined || numbers[incomeIndex] === undefined))
     [editors[0], editors[incomeIndex]] = amountEditors(fields[0], numbers[0], numbers[incomeIndex]);
   return editors;
+}
+
+/**
+ * Returns the inputs for the last readings of replaced meters, or nothing if `tracker` has no meter.
+ * @param {Tracker} tracker
+ * @param {(number | undefined)[]} numbers The initial reading of each field.
+ * @returns {{node: HTMLElement, read: () => Value[] | undefined} | undefined}
+ */
+export function createReplacementEditor({kind, fields}, numbers) {
+  const meters = fields.filter(({isMeter, input}) => isMeter || (kind === 'meter' && input === 'number'));
+  if (meters.length === 0)
+    return undefined;
+  const checkbox = element('input', {id: 'replaced', type: 'checkbox', checked: numbers.some(number => number !== undefined)});
+  const editors = meters.map(field =>
+    numberEditor({...field, name: tr('oldReading', field.name)}, numbers[fields.indexOf(field)]));
+  const inputs = element('div', {hidden: !checkbox.checked}, element('p', {className: 'hint'}, tr('replacementHelp')), ...editors.map(({node}) => node));
+  for (const type of ['input', 'restore'])
+    checkbox.addEventListener(type, () => inputs.hidden = !checkbox.checked);
+  return {
+    node: element('div', {}, element('label', {className: 'choice'}, checkbox, tr('meterReplaced')), inputs),
+    read() {
+      if (!checkbox.checked)
+        return undefined;
+      const values = meters.flatMap(({key, unit, scale}, index) => {
+        const number = editors[index].read();
+        return number === undefined ? [] : {field: key, number, unit, scale};
+      });
+      return values.length > 0 ? values : reject(inputs.querySelector('input') ?? checkbox, new Problem('noOldReading'));
+    },
+  };
+}
+
+/**
+ * Moves the parts of a text such as 120/80 64 from the first of `inputs` to the following ones, if those are empty.
+ * @param {Tracker} tracker
+ * @param {HTMLInputElement[]} inputs
+ */
+export function spreadValues({fields}, inputs) {
+  const [first, ...rest] = inputs[0]?.value.trim().split(/\s*\/\s*/) ?? [];
+  const texts = [first, ...rest.flatMap(text => text.split(/\s+/))];
+  const targets = fields.slice(0, texts.length);
+  const fits = targets.length === texts.length && targets.every(({input, isIncome, unit}) => input === 'number' && !isIncome && !isCurrency(unit));
+  if (rest.length === 0 || !fits || inputs.slice(1, texts.length).some(input => input.value))
+    return;
+  for (const [index, text] of texts.entries())
+    inputs[index].value = text;
 }

@@ -2,9 +2,10 @@
 // always saved with the unit that the user saw.
 
 import {byId, element, renderList, setText, trackerIcon} from './dom.js';
-import {createEditors, reject} from './editors.js';
+import {findDoubts, findRepeatedDose} from './doubts.js';
+import {createEditors, createReplacementEditor, reject, spreadValues} from './editors.js';
 import * as store from './store.js';
-import {findDoubts, numberOf} from './summary.js';
+import {numberOf} from './summary.js';
 import {Problem, errorText, texts, tr} from './text.js';
 import {currentTimestamp, formatDayAndTime, formatValue, formatValues, hourMs, toTimestamp} from './values.js';
 
@@ -13,6 +14,8 @@ const maxNoteCodePoints = 2000;
 const maxJournalCodePoints = 50000;
 const maxLabelButtons = 6;
 const maxLeadMs = hourMs;
+/** After this time, the user may have forgotten the time that was chosen for a new entry. */
+const maxChoiceAgeMs = hourMs;
 
 const dialog = byId('editor', HTMLDialogElement);
 const form = byId('entry', HTMLFormElement);
@@ -73,6 +76,8 @@ export class EntryForm {
   #draft = /** @type {Draft} */ ({});
   /** @type {import('./editors.js').Editor[]} One for each field. */
   #editors = [];
+  /** @type {ReturnType<typeof createReplacementEditor>} */
+  #replacement;
   /** @type {Tracker[]} The options of `trackerSelect`. */
   #trackers = [];
   #options;
@@ -123,7 +128,8 @@ export class EntryForm {
 
     labelInput.value = draft.label;
     noteInput.value = draft.note;
-    timeInput.value = draft.editedTime ?? draft.defaultTime.slice(0, 16);
+    // A due item has only a date.
+    timeInput.value = draft.editedTime ?? `${draft.defaultTime}T00:00`.slice(0, 16);
     this.#showTracker();
     for (const [index, input] of fieldInputs().entries()) {
       Object.assign(input, draft.inputs[index]);
@@ -149,16 +155,27 @@ export class EntryForm {
     this.#options.onClosed();
   }
 
-  /** Updates the last entry and the labels, which a sync or a revocation can change while the form is open. */
+  /** Updates the time, the last entry and the labels, which can change while the form is open. */
   showRecentEntries() {
     const home = this.#options.home();
     if (this.#state === 'closed' || !home)
       return;
+    this.#followClock();
     const {tracker, entry} = this.#draft;
     const last = entry ? undefined : this.#summary()?.last;
     const lastValues = formatValues(tracker, last?.values ?? []).join(' · ');
     setText('last-entry', last && lastValues ? tr('lastEntry', lastValues, formatDayAndTime(last.recordedAt, home.today)) : '');
     this.#showLabels().catch(error => setText('entry-error', errorText(error)));
+  }
+
+  /** A form can stay open for days. Until the user sets a time, a new entry has the current one. */
+  #followClock() {
+    const draft = this.#draft;
+    if (draft.entry || draft.editedTime !== undefined)
+      return;
+    draft.defaultTime = currentTimestamp();
+    if (document.activeElement !== timeInput)
+      timeInput.value = draft.defaultTime.slice(0, 16);
   }
 
   #summary() {
@@ -170,7 +187,7 @@ export class EntryForm {
     // In another tracker, an equal key and unit can mean something else, such as the opposite sign of spending.
     if (entry)
       return entry.content.tracker === tracker.id ? entry.content.values : [];
-    return tracker.oneTapValue && tracker.fields[0].input !== 'check' ? [tracker.oneTapValue] : [];
+    return tracker.oneTapValue ? [tracker.oneTapValue] : [];
   }
 
   #showTracker() {
@@ -178,7 +195,9 @@ export class EntryForm {
     const values = this.#initialValues();
     this.#editors = createEditors(tracker, tracker.fields.map(field => numberOf({values}, field)));
     byId('title').replaceChildren(trackerIcon(tracker), entry ? tr('editTitle', tracker.name) : tracker.name);
-    byId('fields').replaceChildren(...this.#editors.map(({node}) => node));
+    const replaced = entry?.content.tracker === tracker.id ? entry.content.replacedReadings ?? [] : [];
+    this.#replacement = createReplacementEditor(tracker, tracker.fields.map(field => numberOf({values: replaced}, field)));
+    byId('fields').replaceChildren(...[...this.#editors, this.#replacement ?? []].flat().map(({node}) => node));
     // Typing replaces a default value, but an edit may change a single digit.
     for (const input of entry ? fieldInputs().filter(hasDefaultText) : [])
       Object.assign(input, {value: input.placeholder, placeholder: ''});
@@ -224,13 +243,9 @@ export class EntryForm {
     if (this.#state !== 'editing')
       return;
     const draft = this.#draft;
-    if (source === timeInput) {
-      draft.editedTime = timeInput.value;
-    } else if (!draft.entry && draft.editedTime === undefined) {
-      // A form can stay open for hours. Until the user sets a time, it shows and saves that of the last input.
-      draft.defaultTime = currentTimestamp();
-      timeInput.value = draft.defaultTime.slice(0, 16);
-    }
+    if (source === timeInput)
+      Object.assign(draft, {editedTime: timeInput.value, timeEditedAt: Date.now()});
+    this.#followClock();
     draft.inputs = fieldInputs().map(({value, placeholder, checked}) => ({value, placeholder, checked}));
     draft.label = labelInput.value;
     draft.note = noteInput.value;
@@ -254,7 +269,9 @@ export class EntryForm {
    * @returns {Content}
    */
   #readContent() {
-    const {tracker, defaultTime, editedTime} = this.#draft;
+    this.#followClock();
+    const {tracker, entry, defaultTime, editedTime} = this.#draft;
+    spreadValues(tracker, fieldInputs());
     const values = tracker.fields.flatMap(({key, unit, scale}, index) => {
       const number = this.#editors[index].read();
       return number === undefined ? [] : {field: key, number, unit, scale};
@@ -264,7 +281,9 @@ export class EntryForm {
     if (values.length === 0 && !note)
       reject(fieldInputs()[0], new Problem('empty'));
     const recordedAt = editedTime === undefined ? defaultTime : readEditedTime();
-    return {tracker: tracker.id, values, label, note, recordedAt};
+    const {rule, period, dose} = entry?.content ?? {};
+    const keptDose = recordedAt === entry?.content.recordedAt ? dose : undefined;
+    return {tracker: tracker.id, values, label, note, recordedAt, replacedReadings: this.#replacement?.read(), rule, period, dose: keptDose};
   }
 
   /**
@@ -274,12 +293,30 @@ export class EntryForm {
   #confirmDefault({note}) {
     const {fields, subject, oneTapValue} = this.#draft.tracker;
     const inputs = [...this.#editors[0].node.querySelectorAll('input')];
-    if (!note || !oneTapValue || !inputs.every(hasDefaultText))
+    const isCheck = fields[0].input === 'check';
+    // A note about a habit often says why it was not done.
+    const isDefault = isCheck ? !this.#draft.entry && inputs[0].checked : inputs.every(hasDefaultText);
+    if (!note || !oneTapValue || !isDefault)
       return true;
     if (confirm(tr(subject === 'medication' ? 'confirmDose' : 'confirmDefault', formatValue(fields[0], oneTapValue))))
       return true;
     for (const input of inputs)
-      input.dispatchEvent(new Event('input', {bubbles: true}));
+      Object.assign(input, {checked: false}).dispatchEvent(new Event('input', {bubbles: true}));
+    return false;
+  }
+
+  /**
+   * Asks about a time that the user chose long ago for a new entry, and returns to the current time if it is declined.
+   * @param {Content} content
+   */
+  #confirmTime({recordedAt}) {
+    const draft = this.#draft;
+    const today = this.#options.home()?.today;
+    const isRecent = Math.abs(Date.now() - (draft.timeEditedAt ?? 0)) < maxChoiceAgeMs;
+    if (draft.entry || draft.editedTime === undefined || isRecent || !today || confirm(tr('confirmOldTime', formatDayAndTime(recordedAt, today))))
+      return true;
+    draft.editedTime = undefined;
+    this.#followClock();
     return false;
   }
 
@@ -289,7 +326,7 @@ export class EntryForm {
    */
   #confirm(content) {
     const {tracker, entry, editedTime} = this.#draft;
-    if (!this.#confirmDefault(content))
+    if (!this.#confirmTime(content) || !this.#confirmDefault(content))
       return undefined;
     const losesValues = entry?.state === 'rejected' && content.values.length < entry.content.values.length;
     if (losesValues && !confirm(tr('confirmFewerValues')))
@@ -298,7 +335,8 @@ export class EntryForm {
     if (isInFuture && !confirm(tr('confirmFuture')))
       return undefined;
 
-    const keepsValues = JSON.stringify(content.values) === JSON.stringify(entry?.content.values);
+    const keepsValues = JSON.stringify([content.values, content.replacedReadings])
+      === JSON.stringify([entry?.content.values, entry?.content.replacedReadings]);
     if (keepsValues && content.recordedAt === entry?.content.recordedAt)
       return {...content, confirmed: entry.content.confirmed};
     const summary = this.#summary();
@@ -306,7 +344,8 @@ export class EntryForm {
     const current = this.#options.home()?.session.trackers?.find(({id}) => id === tracker.id);
     const isCurrent = JSON.stringify(current?.fields) === JSON.stringify(tracker.fields);
     const ranges = summary && isCurrent ? summary.ranges : [];
-    const doubts = findDoubts(tracker, content, {known: summary?.known ?? [], ranges}, entry);
+    const repetition = entry ? undefined : findRepeatedDose(tracker, content, summary);
+    const doubts = [...repetition ? [repetition] : [], ...findDoubts(tracker, content, {known: summary?.known ?? [], ranges}, entry)];
     if (doubts.length === 0)
       return content;
     return confirm([...doubts, tr('confirmUnlikely')].join('\n')) ? {...content, confirmed: true} : undefined;
@@ -339,7 +378,7 @@ export class EntryForm {
  * @param {KeyboardEvent} event
  */
 function focusNextValueOnEnter(event) {
-  const inputs = fieldInputs().filter(input => input.inputMode);
+  const inputs = fieldInputs().filter(input => input.inputMode && input.offsetParent);
   const index = inputs.findIndex(input => input === event.target);
   if (event.key !== 'Enter' || index < 0 || index === inputs.length - 1)
     return;

@@ -2,11 +2,12 @@
 
 import {databaseName, resultOf, startingWith, transact, withIndexKeys} from './database.js';
 import {afterDeletion, afterEdit, afterMove, failedStates, isEditable, queuedStates} from './entry.js';
+import {cardState, isAfterFigures} from './figures.js';
 import {randomId} from './ids.js';
 import {maxTodayCount, summarize} from './summary.js';
 import {Problem} from './text.js';
 import {trackerIdAfterMove} from './transfer.js';
-import {currentDay, dayMs, hourMs} from './values.js';
+import {currentDay, currentTimestamp, dayMs, hourMs} from './values.js';
 
 /** @typedef {import('./database.js').Stores} Stores */
 
@@ -102,6 +103,8 @@ export function updateSession(session, changes) {
       delete next.trackers;
     if (next.state === 'revoked' || !next.canRead)
       delete next.overview;
+    if (next.state === 'revoked' || !next.canReadFigures)
+      delete next.figures;
     stores.settings.put(next, 'session');
   });
 }
@@ -383,6 +386,22 @@ async function summaryIn(stores, {accountId, overview}, tracker, today) {
 }
 
 /**
+ * Returns the entries whose current state the figures of `session` may lack. Reads all entries only if the figures are outdated.
+ * @param {Stores} stores
+ * @param {Session} session
+ * @returns {Promise<Entry[]>}
+ */
+async function entriesAfterFigures(stores, {accountId, figures}) {
+  if (!figures)
+    return [];
+  /** @type {Entry[]} */
+  const entries = await revisionIn(stores) === figures.revision
+    ? await entriesIn(stores, accountId, [...queuedStates, 'rejected'])
+    : await resultOf(stores.records.index('byState').getAll(startingWith(accountId)));
+  return entries.filter(entry => isAfterFigures(entry, figures)).sort((a, b) => a.position - b.position);
+}
+
+/**
  * Returns the labels of the newest entries that this phone has recorded for `tracker`.
  * @param {string} accountId
  * @param {Tracker} tracker
@@ -421,7 +440,7 @@ export function loadHome(listLimit) {
     const {accountId, trackers = []} = session;
     const today = currentDay(session.dayStartHour);
 
-    const [summaries, failed, newest, queuedCount, failedCount, drafts, lostAccounts] = await Promise.all([
+    const [summaries, failed, newest, queuedCount, failedCount, drafts, lostAccounts, changed] = await Promise.all([
       Promise.all(trackers.map(tracker => summaryIn(stores, session, tracker, today))),
       entriesIn(stores, accountId, failedStates, listLimit + 1),
       resultOf(stores.records.index('listed').getAll(startingWith(accountId), listLimit + 1)),
@@ -429,7 +448,12 @@ export function loadHome(listLimit) {
       countIn(stores, accountId, failedStates),
       resultOf(stores.drafts.getAll(startingWith(accountId))),
       lostAccountsIn(stores, session),
+      entriesAfterFigures(stores, session),
     ]);
+    for (const [index, {id}] of trackers.entries()) {
+      const card = session.figures?.trackers.find(other => other.id === id);
+      summaries[index].figures = card && cardState(card, changed.filter(({content}) => content.tracker === id), today, currentTimestamp());
+    }
     const listed = [...failed, ...newest.filter(({state}) => !failedStates.includes(state))];
     return {
       session, today, queuedCount, failedCount, drafts, lostAccounts,

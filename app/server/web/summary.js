@@ -1,17 +1,17 @@
-// Merges the server's overview with the entries of this phone, and finds unlikely values.
+// Merges the server's overview with the entries of this phone.
 
 import {isQueued} from './entry.js';
-import {tr} from './text.js';
-import {dateOf, dayOf, formatValue, hourMs, instantOf} from './values.js';
+import {dateOf, dayOf, instantOf} from './values.js';
 
 /** The server lists as many entries of one day. */
 export const maxTodayCount = 50;
 
 /** @type {(entry: Entry) => Reading} */
-export const readingOf = ({recordId, content: {recordedAt, label, values}}) => ({id: recordId, recordedAt, label, values});
+export const readingOf = ({recordId, content: {recordedAt, label, values, replacedReadings}}) =>
+  ({id: recordId, recordedAt, label, values, replacedReadings});
 
 /** @type {(a: Reading, b: Reading) => number} */
-const newestFirst = (a, b) =>
+export const newestFirst = (a, b) =>
   dateOf(b.recordedAt).localeCompare(dateOf(a.recordedAt)) || instantOf(b.recordedAt) - instantOf(a.recordedAt);
 
 /**
@@ -26,6 +26,60 @@ function isNewerThan(entry, overview, startHour) {
     return false;
   const isAfterOverview = entry.revision > overview.revision || dayOf(entry.content.recordedAt, startHour) > overview.date;
   return isAfterOverview || isQueued(entry) || entry.state === 'rejected';
+}
+
+/**
+ * Returns true if `reading` has another time, label or number than `entry`.
+ * @param {Entry} entry
+ * @param {Reading} reading
+ */
+export function differsFrom({content}, reading) {
+  const values = [...reading.values, ...reading.impossibleValues ?? []];
+  // The server converts a number if the unit of its field has changed.
+  const hasOtherNumber = values.some(({field, unit, number}) =>
+    content.values.some(value => value.field === field && value.unit === unit && value.number !== number));
+  return hasOtherNumber || values.length !== content.values.length || (content.label ?? '') !== (reading.label ?? '')
+    || instantOf(content.recordedAt) !== instantOf(reading.recordedAt);
+}
+
+/**
+ * Returns the entries of all devices that the phone knows for the tracker `id`, and the days for which that list is complete.
+ * @param {Session} session
+ * @param {string} id
+ */
+function knownEntriesOf({overview, figures}, id) {
+  const card = figures?.trackers.find(other => other.id === id);
+  const remote = overview?.trackers.find(other => other.id === id);
+  const lists = [];
+  if (overview && remote) {
+    const readings = [...remote.last ? [remote.last] : [], ...remote.today];
+    // No entry with a value is newer than the last one.
+    lists.push({revision: overview.revision, readings, isCut: remote.hasMoreToday, from: overview.date, to: overview.date, last: remote.last ?? null});
+  }
+  if (figures && card)
+    lists.push({revision: figures.revision, readings: card.entries, isCut: card.hasMoreEntries, from: card.firstDay, to: card.day, last: undefined});
+  return lists;
+}
+
+/**
+ * Returns the change that another device has made to the synced `entry`, as far as this phone may read it.
+ * @param {Entry} entry
+ * @param {Session} session
+ * @returns {{state: 'changed' | 'removed', reading?: Reading} | undefined}
+ */
+export function changeElsewhere(entry, session) {
+  const {tracker, recordedAt, values} = entry.content;
+  const day = dayOf(recordedAt, session.dayStartHour ?? 0);
+  const lists = entry.state === 'synced' ? knownEntriesOf(session, tracker).filter(({revision}) => entry.revision <= revision) : [];
+  const reading = lists.flatMap(({readings}) => readings).find(({id}) => id === entry.recordId);
+  if (reading)
+    return differsFrom(entry, reading) ? {state: 'changed', reading} : undefined;
+  const isRemoved = lists.some(({readings, isCut, from, to, last}) => {
+    const followsLast = last !== undefined && values.length > 0 && (!last || newestFirst(readingOf(entry), last) < 0);
+    const isInRange = isCut ? newestFirst(readingOf(entry), readings[readings.length - 1]) < 0 : day >= from || followsLast;
+    return day <= to && isInRange;
+  });
+  return isRemoved ? {state: 'removed'} : undefined;
 }
 
 /**
@@ -79,58 +133,4 @@ export function summarize(tracker, own, overview, {date, startHour}) {
  */
 export function numberOf({values}, {key, unit, scale}) {
   return values.find(value => value.field === key && value.unit === unit && value.scale === scale)?.number;
-}
-
-/**
- * Returns a sentence that says why `number` is unlikely, or nothing.
- * @param {Field} field
- * @param {number} number
- * @param {number} instant The time of the entry.
- * @param {Reading[]} others Newest first.
- * @param {Bounds | undefined} range The server's range for a new entry.
- */
-function doubtAbout(field, number, instant, others, range) {
-  /** @param {number} other */
-  const format = other => formatValue(field, {number: other, unit: field.unit});
-  const readings = others.flatMap(reading => {
-    const other = numberOf(reading, field);
-    return other === undefined ? [] : {number: other, instant: instantOf(reading.recordedAt)};
-  });
-  const previous = readings.find(reading => reading.instant <= instant);
-  const next = readings.filter(reading => reading.instant > instant).at(-1);
-  if (field.isMeter && previous && number < previous.number)
-    return tr('belowPrevious', field.name, format(number), format(previous.number));
-  if (field.isMeter && next && number > next.number)
-    return tr('aboveNext', field.name, format(number), format(next.number));
-
-  const {minimum = -Infinity, maximum = Infinity} = range ?? field;
-  if (number < minimum)
-    return tr('unusuallyLow', field.name, format(number));
-  return number > maximum ? tr('unusuallyHigh', field.name, format(number)) : undefined;
-}
-
-/**
- * Returns a sentence for each unlikely value of `content`.
- * @param {Tracker} tracker The definition with which the content was typed.
- * @param {Content} content
- * @param {{known: Reading[], ranges: Summary['ranges']}} context The ranges must be in the units of `tracker`.
- * @param {Entry} [edited]
- */
-export function findDoubts(tracker, content, {known, ranges}, edited) {
-  const instant = instantOf(content.recordedAt);
-  const others = known.filter(({id}) => id !== edited?.recordId);
-  const isBackdated = instant < Date.now() - hourMs || others.some(({recordedAt}) => instantOf(recordedAt) > instant);
-
-  const doubts = tracker.fields.flatMap(field => {
-    const number = numberOf(content, field);
-    // A range depends on the latest entries, which can include the edited one.
-    const hasRange = !edited && !(field.isMeter && isBackdated);
-    const range = hasRange ? ranges.find(other => other.field === field.key) : undefined;
-    return number === undefined ? [] : doubtAbout(field, number, instant, others, range) ?? [];
-  });
-
-  const [upper, lower] = (tracker.descending ?? []).map(key => tracker.fields.find(field => field.key === key));
-  if (upper && lower && (numberOf(content, upper) ?? Infinity) < (numberOf(content, lower) ?? -Infinity))
-    doubts.unshift(tr('swapped', upper.name, lower.name));
-  return doubts;
 }

@@ -1,12 +1,12 @@
-// Sends the queue, and downloads the trackers and the overview. See "Phones" in protocol.md.
+// Sends the queue, and downloads the trackers, the overview and the figures. See "Phones" in protocol.md.
 // Tabs need no lock: every request is idempotent, and the store ignores outdated responses.
 
 import {remainingDelayMs, send} from './api.js';
 import * as transitions from './entry.js';
 import * as store from './store.js';
-import {Problem} from './text.js';
+import {Problem, language} from './text.js';
 import {trackerIdAfterMove, withTrackerId} from './transfer.js';
-import {currentDay, dayMs} from './values.js';
+import {currentDay, dayMs, locale} from './values.js';
 
 /** @typedef {import('./api.js').Reply} Reply */
 
@@ -62,8 +62,8 @@ function outcomeOfWrite(entry, reply) {
 /** @type {Writer} */
 async function sendCreation(session, entry, {key, content}) {
   const reply = await send(session, 'POST', 'entries', headersFor(entry, key), {...content, id: entry.id});
-  // The server has the entry or its tombstone, possibly without any of the edits.
-  if (reply.status === 410)
+  // The server has the entry or its tombstone, possibly without any of the edits, or another entry for the due item.
+  if (reply.status === 410 || reply.status === 412)
     return transitions.afterWrite(entry, receiptOf(reply), 0);
   return outcomeOfWrite(entry, reply);
 }
@@ -88,7 +88,8 @@ async function sendUpdate(session, entry, {key, content}) {
 async function sendDeletion(session, entry) {
   // Without the hashes, the deletion cannot remove an entry that another device has restored.
   const headers = headersFor(entry, entry.deletionKey ?? '', entry.isDeletionLost ? [] : entry.hashes);
-  const reply = await send(session, 'DELETE', `entries/${entry.id}`, headers);
+  const {rule, period} = entry.content;
+  const reply = await send(session, 'DELETE', `entries/${entry.id}${rule ? `?rule=${rule}&period=${period}` : ''}`, headers);
   if (reply.status === 412)
     return transitions.afterDeletionConflict(entry, receiptOf(reply));
   if (![204, 404, 410].includes(reply.status))
@@ -131,10 +132,12 @@ async function sendQueue(session) {
 }
 
 /**
- * Queues the entries that the server has lost in a rollback, and removes the expired ones.
+ * Queues the entries that the server has lost in a rollback, and removes the others if they have expired or their tracker is
+ * no longer granted.
  * @param {Session} session
+ * @param {string[]} [grantedIds] Absent if all trackers are granted.
  */
-async function verify(session) {
+async function verify(session, grantedIds) {
   const unverified = (await store.loadAllEntries(session.accountId)).filter(entry => entry.checkpoint);
   while (unverified.length > 0) {
     const entries = unverified.splice(0, checkpointsPerRequest);
@@ -147,7 +150,7 @@ async function verify(session) {
       const isSettled = entry.state === 'synced' || entry.state === 'deleted';
       if (lost?.includes(entry.checkpoint ?? ''))
         await store.replaceEntry(entry, transitions.requeued(entry));
-      else if (isSettled && time - (entry.acknowledgedAt ?? time) > retentionMs)
+      else if (isSettled && (time - (entry.acknowledgedAt ?? time) > retentionMs || grantedIds?.includes(entry.content.tracker) === false))
         await store.replaceEntry(entry, null);
       else if (entry.state === 'deleted' && entry.isMissing)
         await repeatDeletion(session, entry);
@@ -171,11 +174,11 @@ async function repeatDeletion(session, entry) {
  * @param {Session} session
  */
 async function downloadTrackers(session) {
-  const {status, json: {trackers, canRead, dayStartHour}, time} = await send(session, 'GET', 'definitions');
+  const {status, json: {trackers, canRead, canReadFigures, grantedIds, dayStartHour}, time} = await send(session, 'GET', 'definitions');
   if (status !== 200)
     throw new Problem(status === 422 ? 'tooManyTrackers' : 'unreachable');
   /** @type {Partial<Session>} */
-  const changes = {trackers, canRead, dayStartHour, serverTime: time};
+  const changes = {trackers, canRead, canReadFigures, dayStartHour, serverTime: time};
   // The token is valid again if the operator has put the right database back. A request that started before the 401 does not show that.
   if (session.state === 'revoked')
     changes.state = 'active';
@@ -197,7 +200,7 @@ async function downloadTrackers(session) {
   }
   const clockErrorMs = Date.now() - time;
   await store.updateSession(session, changes);
-  return {canRead, dayStartHour, clockErrorMs};
+  return {canRead, canReadFigures, grantedIds, dayStartHour, clockErrorMs};
 }
 
 /**
@@ -235,6 +238,19 @@ async function downloadOverview(session, date) {
     throw new Problem('unreachable');
 }
 
+/**
+ * Keeps the earlier figures if the server cannot compute new ones. The page shows their age.
+ * @param {Session} session
+ * @param {string} date
+ */
+async function downloadFigures(session, date) {
+  const revision = await store.loadRevision();
+  const {status, json} = await send(session, 'GET', `figures?${new URLSearchParams({date, language, locale})}`);
+  if (status === 200)
+    await store.updateSession(session, {figures: {trackers: json.trackers, date, revision, fetchedAt: Date.now()}});
+  return status === 200;
+}
+
 /** Syncs periodically, with a backoff after failures. */
 export class SyncLoop {
   /** @type {'starting' | 'online' | 'failed'} The result of the last round. */
@@ -243,6 +259,8 @@ export class SyncLoop {
   error;
   /** @type {number | undefined} How far the phone's clock was ahead of the server's at the last download. */
   clockErrorMs;
+  /** The last round has reached the server, but got no figures. */
+  haveFiguresFailed = false;
 
   /** Verification reads all entries, so a round after a tap skips it. */
   #isVerificationDue = true;
@@ -294,11 +312,11 @@ export class SyncLoop {
     }
     if (!session)
       return;
-    const {canRead, dayStartHour, clockErrorMs} = await downloadTrackers(session);
+    const {canRead, canReadFigures, grantedIds, dayStartHour, clockErrorMs} = await downloadTrackers(session);
     this.clockErrorMs = clockErrorMs;
     if (this.#isVerificationDue) {
       this.#isVerificationDue = false;
-      await findLostAccounts(session).then(() => verify(session)).catch(error => {
+      await findLostAccounts(session).then(() => verify(session, grantedIds)).catch(error => {
         this.#isVerificationDue = true;
         throw error;
       });
@@ -306,6 +324,8 @@ export class SyncLoop {
     const failures = await sendQueue(session);
     if (canRead)
       await downloadOverview(session, currentDay(dayStartHour).date);
+    // Recording must also work if the figures take too long.
+    this.haveFiguresFailed = canReadFigures && !await downloadFigures(session, currentDay(dayStartHour).date).catch(() => false);
     if (failures.size > 0)
       throw new Problem(failures.has('unreachable') ? 'unreachable' : 'overQuota');
     this.state = 'online';

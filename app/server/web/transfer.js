@@ -80,18 +80,22 @@ function exportedDefinition({id, name, color, kind, subject, fields}) {
  * @param {Tracker} tracker The exported definition.
  */
 function exportedEntry({recordId, content, editCount}, tracker) {
-  const values = content.values.map(({field, number, unit, scale}) => {
+  /** @param {Value[]} values */
+  const exported = (values = []) => values.length === 0 ? undefined : Object.fromEntries(values.map(({field, number, unit, scale}) => {
     // Like the server, give a rating on a former scale that scale as its unit.
     const isOnFormerScale = scale > 1 && tracker.fields.find(({key}) => key === field)?.scale !== scale;
     return [field, {number, unit: isOnFormerScale ? `/${scale}` : unit || undefined}];
-  });
+  }));
   return {
     clientEntryId: recordId,
     trackerId: tracker.id,
     tracker: tracker.name,
     date: dateOf(content.recordedAt),
-    time: content.recordedAt,
-    values: values.length > 0 ? Object.fromEntries(values) : undefined,
+    time: content.recordedAt.includes('T') ? content.recordedAt : undefined,
+    values: exported(content.values),
+    replacedReadings: exported(content.replacedReadings),
+    rule: content.rule,
+    period: content.period,
     label: content.label || undefined,
     note: content.note || undefined,
     // Otherwise, an import keeps the earlier content that a computer may have.

@@ -25,6 +25,8 @@ interface Field extends Bounds {
   canBeNegative: boolean;
   isMeter: boolean;
   isIncome: boolean;
+  /** See TypingErrorRule in plausibility.h. */
+  typingErrors?: {factor: number, minCompared: number, hasMinimum: boolean};
 }
 
 interface Tracker {
@@ -40,6 +42,8 @@ interface Tracker {
   descending?: [string, string];
   /** The key of the income field that shares one input with the first field. */
   pairedIncome?: string;
+  /** A dose within this time of another one probably repeats it. */
+  repeatMinutes?: number;
 }
 
 /** The body of a creation or an update, without the `id`. */
@@ -50,6 +54,13 @@ interface Content {
   label?: string;
   note?: string;
   confirmed?: boolean;
+  /** The last readings of replaced meters. */
+  replacedReadings?: Value[];
+  /** The due item that the entry settles. */
+  rule?: string;
+  period?: string;
+  /** The day and the time of the confirmed dose, if another one is nearer. */
+  dose?: string;
 }
 
 /** See entry.js for the transitions. */
@@ -102,6 +113,8 @@ interface Reading {
   values: Value[];
   /** The values that the server leaves out of `values`, until a user corrects or confirms them. */
   impossibleValues?: Value[];
+  /** Only for an entry of this phone. */
+  replacedReadings?: Value[];
 }
 
 interface TrackerOverview {
@@ -120,14 +133,88 @@ interface Day {
   startHour: number;
 }
 
-interface Overview {
-  trackers: TrackerOverview[];
+interface Download {
   /** The day for which it was requested. */
   date: string;
   /** Unix milliseconds on the phone's clock. */
   fetchedAt: number;
-  /** The store's revision before the request. The overview may lack any later change. */
+  /** The store's revision before the request. The download may lack any later change. */
   revision: number;
+}
+
+interface Overview extends Download {
+  trackers: TrackerOverview[];
+}
+
+/** The four timestamps are clock times, written as if the phone were in UTC. */
+interface ScheduledDose {
+  day: string;
+  time: string;
+  dueFrom: string;
+  dueUntil: string;
+  /** A dose that is recorded in this range belongs to this time. */
+  matchesFrom: string;
+  matchesUntil: string;
+  isSkipped: boolean;
+  value?: Value;
+  taken?: {id: string, recordedAt: string};
+}
+
+interface DoseState extends ScheduledDose {
+  state: 'upcoming' | 'due' | 'missed' | 'taken' | 'skipped';
+}
+
+interface DoseNotice {
+  text: string;
+  /** The two entries that may be one dose. */
+  entryIds: string[];
+}
+
+interface DueItem {
+  /** The record id that every device gives the entry. */
+  id: string;
+  rule: string;
+  period: string;
+  recordedAt: string;
+  label: string;
+  values: Value[];
+  hasSimilarEntry: boolean;
+}
+
+/** The card of Today that the server has computed. */
+interface Card {
+  id: string;
+  /** The day of the figures, and the last one of the chart and the entries. */
+  day: string;
+  firstDay: string;
+  value: string;
+  when: string;
+  target: string;
+  progress?: number;
+  exceedsTarget: boolean;
+  chart: {name: string, isMean: boolean, days: ({number: number, text: string} | null)[]};
+  entries: Reading[];
+  hasMoreEntries: boolean;
+  doses?: ScheduledDose[];
+  notices?: DoseNotice[];
+  due: DueItem[];
+}
+
+interface Figures extends Download {
+  trackers: Card[];
+}
+
+/** A card together with the later changes on this phone. */
+interface CardState {
+  card: Card;
+  /** The entries that the figures do not include yet. */
+  added: Entry[];
+  /** The entries that the figures include, although this phone has deleted or changed them. */
+  removed: Reading[];
+  /** Newest first. */
+  entries: Reading[];
+  doses: DoseState[];
+  due: DueItem[];
 }
 
 interface Session {
@@ -141,8 +228,10 @@ interface Session {
   /** Absent until the first download. */
   trackers?: Tracker[];
   canRead?: boolean;
+  canReadFigures?: boolean;
   dayStartHour?: number;
   overview?: Overview;
+  figures?: Figures;
   /** The server's clock at the last download, in Unix milliseconds. */
   serverTime?: number;
   /** From `Retry-After`, in Unix milliseconds on the phone's clock. */
@@ -164,6 +253,7 @@ interface Summary {
   ranges: TrackerOverview['ranges'];
   /** The entries of this phone among `known`. */
   own: Entry[];
+  figures?: CardState;
 }
 
 /** The unsaved input of the form. */
@@ -179,6 +269,8 @@ interface Draft {
   /** The timestamp that is saved unless `editedTime` is set. */
   defaultTime: string;
   editedTime?: string;
+  /** Unix milliseconds on the phone's clock. */
+  timeEditedAt?: number;
 }
 
 interface LostAccount {

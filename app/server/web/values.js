@@ -3,7 +3,7 @@
 import {Problem, language, tr} from './text.js';
 
 // In the C locale, WebKitGTK reports "C", which is not a language tag.
-const locale = navigator.language === 'C' ? 'en-US' : navigator.language;
+export const locale = navigator.language === 'C' ? 'en-US' : navigator.language;
 // Words such as "yesterday" must be in the language of the texts around them.
 const wordLocale = locale.startsWith(language) ? locale : language;
 
@@ -17,8 +17,10 @@ const format = (number, options) =>
 export const formatForInput = number => format(number, {useGrouping: false});
 
 /** @param {string} unit */
-const currencyFormat = unit =>
-  /^[A-Z]{3}$/.test(unit) ? new Intl.NumberFormat(locale, {style: 'currency', currency: unit}) : undefined;
+export const isCurrency = unit => /^[A-Z]{3}$/.test(unit);
+
+/** @param {string} unit */
+const currencyFormat = unit => isCurrency(unit) ? new Intl.NumberFormat(locale, {style: 'currency', currency: unit}) : undefined;
 
 /**
  * Replaces the variants of digits, spaces, apostrophes and the minus sign with those of ASCII.
@@ -72,11 +74,44 @@ export function parseThousandths(input, unit) {
   const hasFractions = maxDecimals > 0;
   const usesOtherSeparator = hasFractions && unsigned.includes(otherSeparator) && /^(0[.,]\d{3}|\d*[.,]\d{0,2})$/.test(unsigned);
   const [whole, fraction = '', ...rest] = unsigned.split(usesOtherSeparator ? otherSeparator : decimalSeparator);
-  const digits = withoutGroups(whole, groupSeparator) ?? whole;
+  // Austria groups amounts of money with points, and other numbers with spaces.
+  const digits = withoutGroups(whole, groupSeparator) ?? (fraction && !usesOtherSeparator && withoutGroups(whole, otherSeparator) || whole);
   const isValid = rest.length === 0 && /^\d{0,12}$/.test(digits) && /^\d{0,3}0*$/.test(fraction) && digits + fraction !== '';
   if (!isValid)
     throw new Problem('invalidNumber', formatForInput(hasFractions ? 1234.5 : 1234));
   return Number(sign + digits + fraction.slice(0, 3).padEnd(3, '0'));
+}
+
+/**
+ * Works like parseThousandths(), but also accepts a calculation such as 12.50+2*3.20. As in the app, only money can be
+ * divided, and the result is rounded half away from zero.
+ * @param {string} input
+ * @param {string} unit
+ */
+export function parseCalculation(input, unit) {
+  const text = toAscii(input).replaceAll('×', '*').replaceAll('÷', '/');
+  const decimals = currencyFormat(unit)?.resolvedOptions().maximumFractionDigits;
+  // 120-80 and 120/80 are two values, unless they are money.
+  if (!(decimals === undefined ? /^-?[^-/]+[+*][^-/]+$/ : /.[-+*/]/).test(text))
+    return parseThousandths(input, unit);
+  const invalid = new Problem('invalidCalculation');
+  let [sum, sumDivisor] = [0n, 1n];
+  for (const term of text.split(/(?=[-+])/)) {
+    let [product, divisor] = [term.startsWith('-') ? -1n : 1n, 1n];
+    for (const factor of term.replace(/^[-+]/, '').split(/(?=[*/])/)) {
+      const thousandths = parseThousandths(factor.replace(/^[*/]/, ''), unit);
+      if (thousandths === undefined || /^[-+]?\s*[*/]/.test(term) || (thousandths === 0 && factor.startsWith('/')))
+        throw invalid;
+      const [above, below] = factor.startsWith('/') ? [1000, thousandths] : [thousandths, 1000];
+      [product, divisor] = [product * BigInt(above), divisor * BigInt(below)];
+    }
+    [sum, sumDivisor] = [sum * divisor + product * sumDivisor, sumDivisor * divisor];
+  }
+  const step = /[*/]/.test(text) ? 10n ** BigInt(3 - Math.min(decimals ?? 3, 3)) : 1n;
+  const steps = ((sum < 0n ? -sum : sum) * 2000n + sumDivisor * step) / (2n * sumDivisor * step);
+  if (steps * step >= 10n ** 15n)
+    throw invalid;
+  return Number((sum < 0n ? -steps : steps) * step);
 }
 
 /**
@@ -123,6 +158,9 @@ export function formatValue(field, {number, unit}) {
   return shownParts.map(({name, count}) => `${format(count, {})}\u00a0${tr(name)}`).join(' ');
 }
 
+/** The key of money that moves between the user's own accounts. No field has it. */
+const transferKey = 'transfer~own';
+
 /**
  * Formats `values` in the order of the fields. Names each field after the first, and writes a blood pressure as 120/80.
  * @param {Tracker} tracker
@@ -131,7 +169,9 @@ export function formatValue(field, {number, unit}) {
 export function formatValues({fields, descending}, values) {
   const [upper, lower] = (descending ?? []).map(key => values.find(({field}) => field === key));
   const isPair = upper && lower && upper.unit === lower.unit;
-  return fields.flatMap((field, index) => {
+  const transfers = values.filter(({field}) => field === transferKey).map(({number, unit}) =>
+    tr(number < 0 ? 'incomingTransfer' : 'outgoingTransfer', formatValue(fields[0], {number: Math.abs(number), unit})));
+  return [...transfers, ...fields.flatMap((field, index) => {
     const value = values.find(other => other.field === field.key);
     if (!value || (isPair && value === lower))
       return [];
@@ -139,7 +179,7 @@ export function formatValues({fields, descending}, values) {
       return `${format(upper.number, {})}/${formatValue(field, lower)}`;
     const needsName = index > 0 || (field.input === 'check' && fields.length > 1);
     return (needsName ? `${field.name}\u00a0` : '') + formatValue(field, value);
-  });
+  })];
 }
 
 // --- Times ---

@@ -1,7 +1,7 @@
 #include "models/recurring/editing/recurrenceeditor.h"
 
 #include "models/checks/repeatedoccurrences.h"
-#include "models/recurring/dueitems.h"
+#include "models/recurring/ruleentries.h"
 #include "models/store/entryqueries.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"

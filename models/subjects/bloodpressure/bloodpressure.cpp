@@ -46,7 +46,7 @@ private:
         const auto isBloodPressure = [](const Tracker &tracker, const TrackerField &field) {
             return isPressure(tracker, field) && hasPressureKey(tracker, field);
         };
-        return {{ValueRule::Plausible, hasPressureKey, {}, 350, u"mmHg"_s},
+        return {{ValueRule::Plausible, hasPressureKey, 20, 350, u"mmHg"_s},
                 {ValueRule::Plausible, hasPulseKey, 25, 220, u"bpm"_s},
                 {ValueRule::TypicalOfPerson, isPressure, 40, 300, u"mmHg"_s},
                 {ValueRule::PossibleForPerson, isPressure, ValueRule::aboveZero, 500, u"mmHg"_s},

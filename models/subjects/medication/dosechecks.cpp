@@ -27,9 +27,9 @@ bool isUsualAmount(const Rational &amount, const Rational &usual, const QList<Do
 /// likely.
 std::optional<Dose> doseJustBefore(const EntryTime &at, const QList<Dose> &earlier)
 {
-    constexpr std::chrono::minutes maxGap(15);
+
     if (earlier.isEmpty() || !at.time() || !earlier.last().at.time() ||
-        at.time()->instant - earlier.last().at.time()->instant > maxGap)
+        at.time()->instant - earlier.last().at.time()->instant > maxRepeatedDoseGap)
         return {};
     return earlier.last();
 }

@@ -5,6 +5,9 @@
 
 namespace daybook {
 
+/// A dose that follows another one within this time is probably a second key press.
+inline constexpr std::chrono::minutes maxRepeatedDoseGap(15);
+
 /// Returns the doses around \p at that the \p adjacent entries and the \p added entries record.
 Doses dosesAround(const Tracker &drug, const EntryTime &at, const AdjacentEntries &adjacent,
                   const QList<Entry> &added = {});

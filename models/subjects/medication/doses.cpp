@@ -92,13 +92,20 @@ ScheduledDose *nearestTime(QList<ScheduledDose> &doses, const EntryTime &recorde
     }
     const Instant clock = recordedAt.time() ? clockOf(recordedAt) : clockTimeOf(recordedAt.date(), 12h);
     const auto next = std::ranges::upper_bound(doses, clock, {}, &ScheduledDose::at);
-    ScheduledDose *earlier =
-        next != doses.begin() && clock < std::prev(next)->end ? &*std::prev(next) : nullptr;
-    const bool isEarly = next != doses.end() && next->at - clock <= maxDoseLead && clock >= next->opens;
-    ScheduledDose *later = isEarly ? &*next : nullptr;
-    if (!earlier || !later)
-        return earlier ? earlier : later;
-    return later->at - clock < clock - earlier->at ? later : earlier;
+    ScheduledDose *earlier = next != doses.begin() ? &*std::prev(next) : nullptr;
+    if (next != doses.end() && clock >= next->earliestClock(earlier))
+        return &*next;
+    return earlier && clock < earlier->end ? earlier : nullptr;
+}
+
+/// Returns the time that confirmedDoseSetting() has stored in \p value. Returns null for a dose that a user
+/// has called extra.
+ScheduledDose *namedTime(QList<ScheduledDose> &doses, const Fields &value)
+{
+    const DoseTime when{QDate::fromString(value.get<QString>(u"day"_s), Qt::ISODate),
+                        QTime::fromString(value.get<QString>(u"time"_s), Qt::ISODate)};
+    const auto found = std::ranges::find(doses, when, &ScheduledDose::when);
+    return found == doses.end() ? nullptr : &*found;
 }
 
 /// Applies the skips and the assignments of \p drug to \p doses. Returns the rest of \p recorded.
@@ -129,20 +136,21 @@ void settleTimes(Doses &doses, const Tracker &drug, const QList<Dose> &recorded,
 {
     setEnds(doses.scheduled, doses.schedules, dayStartHour);
     QList<Dose> rest = applyCorrections(drug, doses.scheduled, recorded);
-    QSet<QString> extras;
+    QHash<QString, Fields> extras;
     for (const SubjectSetting &setting : drug.subjectSettings) {
         if (setting.kind == dosekind::extraDose)
-            extras += setting.key;
+            extras.insert(setting.key, setting.value);
     }
 
     // A dose without a time of day takes a time that the other doses have left open.
     std::stable_partition(rest.begin(), rest.end(),
                           [](const Dose &dose) { return dose.at.time().has_value(); });
     for (const Dose &dose : std::as_const(rest)) {
-        const bool isCalledExtra = !extras.isEmpty() && extras.remove(dose.at.toString());
-        ScheduledDose *nearest = isCalledExtra ? nullptr : nearestTime(doses.scheduled, dose.at);
+        const bool isNamed = !extras.isEmpty() && extras.contains(dose.at.toString());
+        ScheduledDose *nearest = isNamed ? namedTime(doses.scheduled, extras.take(dose.at.toString()))
+                                         : nearestTime(doses.scheduled, dose.at);
         if (nearest && !nearest->taken &&
-            (!nearest->isSkipped || abs(clockOf(dose.at) - nearest->at) <= maxSkipRevision)) {
+            (!nearest->isSkipped || isNamed || abs(clockOf(dose.at) - nearest->at) <= maxSkipRevision)) {
             nearest->taken = dose;
             nearest->isSkipped = false;
             continue;
@@ -196,6 +204,14 @@ void keepSettledTimes(Doses &doses, qsizetype index, const Tracker &drug, QList<
 }
 
 } // namespace
+
+Instant ScheduledDose::earliestClock(const ScheduledDose *previous) const
+{
+    const Instant earliest = std::max<Instant>(at - maxDoseLead, opens);
+    if (!previous)
+        return earliest;
+    return std::max(earliest, std::min<Instant>(previous->end, previous->at + (at - previous->at) / 2 + 1ms));
+}
 
 bool ScheduledDose::recursAfterTrip() const
 {
@@ -311,6 +327,14 @@ QList<Dose> dosesIn(const Tracker &drug, const QList<Entry> &entries)
 void setDoseSkipped(Tracker &drug, const DoseTime &when)
 {
     drug.setSubjectSetting(scheduledDoseSetting(when, {{u"skipped"_s, true}}));
+}
+
+SubjectSetting confirmedDoseSetting(const EntryTime &dose, const DoseTime &when)
+{
+    return {dosekind::extraDose,
+            dose.date(),
+            dose.toString(),
+            {{u"day"_s, when.day.toString(Qt::ISODate)}, {u"time"_s, when.time.toString(u"HH:mm"_s)}}};
 }
 
 void clearScheduledDose(Tracker &drug, const DoseTime &when)

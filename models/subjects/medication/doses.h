@@ -35,6 +35,9 @@ struct ScheduledDose
     Instant opens = Instant::min(); ///< no earlier dose belongs to this one, which a change has scheduled
 
     bool isSettled() const { return taken || isSkipped; }
+    /// Returns the first clock time at which a dose belongs to this time, and not to \p previous, which may
+    /// be null.
+    Instant earliestClock(const ScheduledDose *previous) const;
     /// Returns true if the dose was taken far to the east, and the device's clock reaches its time once more.
     bool recursAfterTrip() const;
     OffsetDateTime localTime() const; ///< the instant at which the device's clock reaches `at`
@@ -94,6 +97,11 @@ struct Doses
 
 /// Returns the doses among \p entries, which belong to \p drug, oldest first. A note or 0 is no dose.
 QList<Dose> dosesIn(const Tracker &drug, const QList<Entry> &entries);
+
+/// Returns the setting that makes the entry at \p dose belong to \p when, although another time is nearer.
+/// Unlike assignDose(), it is safe without knowing the other doses: if \p when is taken, the entry repeats
+/// it.
+SubjectSetting confirmedDoseSetting(const EntryTime &dose, const DoseTime &when);
 
 // These functions store the corrections of a user in the settings of a drug.
 

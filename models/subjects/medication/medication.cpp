@@ -135,7 +135,8 @@ public:
                                              tracker.visibleFields().constFirst(), locale)};
         if (const auto extra = EntryTime::fromString(setting.key);
             extra && setting.kind == dosekind::extraDose)
-            return {tr("Extra dose"), doseEntryText(*extra, {}, locale)};
+            return {setting.value.isEmpty() ? tr("Extra dose") : tr("Dose"),
+                    doseEntryText(*extra, {}, locale)};
         if (setting.kind != dosekind::scheduledDose)
             return {};
         const QString title =
@@ -335,7 +336,8 @@ QList<DoseNotice> doseNoticesOf(const Tracker &tracker, const TrackerSummary &su
         return abs(first.time()->instant - second.time()->instant) < std::chrono::hours(12);
     });
     if (duplicate != doses.others.end())
-        notices.append({duplicateDoseQuestion(doses, *duplicate, locale), duplicate->dose});
+        notices.append({duplicateDoseQuestion(doses, *duplicate, locale), duplicate->dose,
+                        doses.find(*duplicate->nearest)->taken});
     if (state->stock && state->stock->isLow())
         notices.append({MedicationSubject::tr("The stock is running low: %1 (%2).")
                             .arg(daysLeftText(*state->stock),

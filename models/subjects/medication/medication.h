@@ -27,6 +27,7 @@ struct DoseNotice
     /// The recent extra dose that may repeat a taken dose, because no user has seen both. It is empty for the
     /// warning about a low stock.
     std::optional<Dose> duplicate = {};
+    std::optional<Dose> repeated = {}; ///< the taken dose that `duplicate` may repeat
 };
 
 /// Returns the notices for \p tracker. The list is empty for other subjects.

@@ -172,6 +172,7 @@ QByteArray encodePairing(const Pairing &pairing)
         .text("code", pairing.code)
         .number("expiresIn", qint64(pairing.expiresIn.count()))
         .text("pageAddress", pairing.pageAddress)
+        .text("authorityFingerprint", QString::fromLatin1(pairing.authorityFingerprint.toHex()))
         .object();
 }
 
@@ -180,7 +181,8 @@ std::optional<Pairing> decodePairing(const QByteArray &body)
     return decodeResponse(body, [](ObjectReader &members) {
         return Pairing{members.text("id"), members.text("code", 64),
                        std::chrono::seconds(members.integer("expiresIn", 1, 86'400)),
-                       members.optionalText("pageAddress")};
+                       members.optionalText("pageAddress"),
+                       QByteArray::fromHex(members.optionalText("authorityFingerprint", 64).toLatin1())};
     });
 }
 

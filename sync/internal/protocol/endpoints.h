@@ -28,6 +28,7 @@ inline constexpr const char *phoneSession = "/v1/phone/session";
 inline constexpr const char *phoneAccounts = "/v1/phone/accounts";
 inline constexpr const char *phoneDefinitions = "/v1/phone/definitions";
 inline constexpr const char *phoneOverview = "/v1/phone/overview";
+inline constexpr const char *phoneFigures = "/v1/phone/figures";
 inline constexpr const char *phoneEntries = "/v1/phone/entries";
 inline constexpr const char *startPage = "/";
 inline constexpr const char *webApp = "/phone";

@@ -55,9 +55,14 @@ struct Pairing
     QString code;         ///< such as `7K2M-Q9XD-4TBH`; never log it
     std::chrono::seconds expiresIn{};
     QString pageAddress = {}; ///< the URL of the web app
+    /// The SHA-256 hash of the certificate that a phone must install to trust `pageAddress`. It is empty
+    /// unless the server has an authority of its own.
+    QByteArray authorityFingerprint = {};
 
     /// Returns the URL that opens the web app with the code. A fragment does not appear in server logs.
     QString link() const { return pageAddress + u'#' + code; }
+    /// Returns the URL of the certificate with the `authorityFingerprint`.
+    QString authorityLink() const { return pageAddress + QLatin1StringView("authority.crt"); }
 };
 
 } // namespace daybook

@@ -1,7 +1,8 @@
 #include "app/profile/restore.h"
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
 #include "models/recurring/editing/recurrenceeditor.h"
 #include "models/store/bulkeditor.h"
+#include "models/store/deviceentries.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -77,7 +78,10 @@ private Q_SLOTS:
 private:
     EntryStore &store() const { return *m_fixture->store; }
     Tracker tracker() const { return unwrap(store().trackers()).forId(idOf("Rent")); }
-    QList<DueItem> due() const { return unwrap(dueItems(store(), tracker(), unwrap(store().today()))); }
+    QList<DueItem> due() const
+    {
+        return unwrap(dueItems(DeviceEntries(store()), tracker(), unwrap(store().today())));
+    }
     QString backupPath() const { return m_fixture->folder.filePath(u"backup.daybook"_s); }
 
     void addDueItems() const

@@ -126,6 +126,11 @@ inline QByteArray overviewTarget(QDate date)
     return "/v1/phone/overview?date=" + date.toString(Qt::ISODate).toLatin1();
 }
 
+inline QByteArray figuresTarget(QDate date)
+{
+    return "/v1/phone/figures?date=" + date.toString(Qt::ISODate).toLatin1();
+}
+
 /// Returns the body of `POST /v1/phone/entries`. \p content has the form `TRACKER FIELD NUMBER [UNIT
 /// [SCALE]]`, where TRACKER is the argument for testtrackers::idOf().
 inline QByteArray phoneEntryJson(const QByteArray &id, const QByteArray &content = "bp systolic 120 mmHg")

@@ -1,6 +1,6 @@
 #include "app/server/api/router.h"
 #include "app/server/auth/accountservice.h"
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 #include "sync/internal/management/credentialmessages.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
@@ -17,7 +17,7 @@ namespace {
 const QByteArrayList callers = {
     "owner",    "no token",      "expired",       "revoked device", "revoked API token",
     "add-only", "read-only",     "disabled",      "other account",  "other account naming the owner",
-    "phone",    "revoked phone", "reading phone",
+    "phone",    "revoked phone", "reading phone", "figures phone",
 };
 
 struct RouteRow
@@ -33,32 +33,33 @@ const QByteArray newId = "33333333-3333-4333-8333-333333333333";
 
 const QList<RouteRow> matrix = {
     // clang-format off
-    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401 403", simpleEntryJson(newId)},
-    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401 403", createNote({}, noteFields, newId).body},
-    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401 403"},
-    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401 403", updateNote({}, {}, noteFields).body},
-    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403 403 401 403"},
-    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403 403 401 403", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
-    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403 403 401 403", R"({"tracker":"Weight","value":1})"},
-    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403 403 401 403"},
-    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401 403"},
-    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401 403"},
-    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401 403", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
-    {"POST /v1/accounts/me/deletion",              "204 401 401 401 401 403 403 403 204 403 403 401 403", encodeAccountDeletion(u"a long secret"_s)},
-    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401 403"},
-    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401 403"},
-    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401 403"},
-    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403 403 401 403"},
-    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401 403", encodeApiTokenRequest({u"new"_s})},
-    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401 403"},
-    {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401 403", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
-    {"DELETE /v1/phone/session",                    "204 401 401 401 401 403 403 204 204 403 204 401 204"},
-    {"GET /v1/phone/accounts/{id}",                 "200 401 401 401 401 403 403 403 200 403 200 401 200"},
-    {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401 200"},
-    {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401 201", phoneEntryJson(entryOne)},
-    {"GET /v1/phone/overview",                      "200 401 401 401 401 403 403 403 200 403 403 401 200"},
-    {"PUT /v1/phone/entries/{id}",                  "200 401 401 401 401 403 403 403 422 403 200 401 200", phoneEntryJson(newId)},
-    {"DELETE /v1/phone/entries/{id}",               "204 401 401 401 401 403 403 403 404 403 204 401 204"},
+    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401 403 403", simpleEntryJson(newId)},
+    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401 403 403", createNote({}, noteFields, newId).body},
+    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401 403 403"},
+    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401 403 403", updateNote({}, {}, noteFields).body},
+    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403 403 401 403 403"},
+    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403 403 401 403 403", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
+    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403 403 401 403 403", R"({"tracker":"Weight","value":1})"},
+    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403 403 401 403 403"},
+    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401 403 403"},
+    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401 403 403"},
+    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401 403 403", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
+    {"POST /v1/accounts/me/deletion",              "204 401 401 401 401 403 403 403 204 403 403 401 403 403", encodeAccountDeletion(u"a long secret"_s)},
+    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401 403 403"},
+    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401 403 403"},
+    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401 403 403"},
+    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403 403 401 403 403"},
+    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401 403 403", encodeApiTokenRequest({u"new"_s})},
+    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401 403 403"},
+    {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401 403 403", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
+    {"DELETE /v1/phone/session",                    "204 401 401 401 401 403 403 204 204 403 204 401 204 204"},
+    {"GET /v1/phone/accounts/{id}",                 "200 401 401 401 401 403 403 403 200 403 200 401 200 200"},
+    {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401 200 200"},
+    {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401 201 201", phoneEntryJson(entryOne)},
+    {"GET /v1/phone/overview",                      "200 401 401 401 401 403 403 403 200 403 403 401 200 200"},
+    {"GET /v1/phone/figures",                       "200 401 401 401 401 403 403 403 200 403 403 401 403 200"},
+    {"PUT /v1/phone/entries/{id}",                  "200 401 401 401 401 403 403 403 422 403 200 401 200 200", phoneEntryJson(newId)},
+    {"DELETE /v1/phone/entries/{id}",               "204 401 401 401 401 403 403 403 404 403 204 401 204 204"},
     // These routes ignore the bearer token. Two requests carry it in their bodies, where it is not valid.
     {"POST /v1/accounts",                          "409", encodeSignUp({u"ann"_s, u"not the secret"_s, {}})},
     {"POST /v1/sessions",                          "401", encodeSignIn({u"ann"_s, u"not the secret"_s, {}})},
@@ -123,8 +124,10 @@ private Q_SLOTS:
         m_callers["revoked phone"] = pairPhone(fixture, revoked);
         QCOMPARE(send("DELETE", "/v1/sessions/" + revoked.credentialId.toLatin1()).status, 204);
         m_callers["phone"] = pairPhone(fixture, createPairing(fixture, ann));
-        m_callers["reading phone"] =
-            pairPhone(fixture, createPairing(fixture, ann, phoneGrants({}, true, true)));
+        m_callers["reading phone"] = pairPhone(
+            fixture, createPairing(fixture, ann, phoneGrants({}, true, PhoneReading::RecentEntries)));
+        m_callers["figures phone"] =
+            pairPhone(fixture, createPairing(fixture, ann, phoneGrants({}, true, PhoneReading::Figures)));
         QCOMPARE(storeTracker(fixture, ann, testtrackers::bloodPressure()), 201);
         const EntryFields noted{.trackerId = testtrackers::bloodPressure().id,
                                 .recordedAt = serverDate(fixture),
@@ -191,6 +194,7 @@ private Q_SLOTS:
                 .replace("{name}", "notes")
                 .replace("{file}", "")
                 .replace("/v1/phone/overview", overviewTarget(serverDate(fixture)))
+                .replace("/v1/phone/figures", figuresTarget(serverDate(fixture)))
                 .replace("accounts/{id}", QByteArray("accounts/" + newId))
                 .replace("entries/{id}", QByteArray("entries/" + newId))
                 .replace("{id}", route.contains("tokens") ? m_tokenId : m_deviceId);

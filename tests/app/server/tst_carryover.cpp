@@ -1,6 +1,6 @@
 #include "app/server/auth/accountservice.h"
 #include "app/server/backup.h"
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 #include "sync/internal/protocol/sessionmessages.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"

@@ -1,5 +1,5 @@
+#include "app/server/daybookendpoints.h"
 #include "app/server/maintenance/databasecopy.h"
-#include "app/server/trackers/daybookendpoints.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/files.h"

@@ -1,5 +1,5 @@
+#include "app/server/daybookendpoints.h"
 #include "app/server/storage/database.h"
-#include "app/server/trackers/daybookendpoints.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

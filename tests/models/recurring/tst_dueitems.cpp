@@ -1,4 +1,5 @@
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
+#include "models/store/deviceentries.h"
 
 #include "models/recurring/editing/recurrenceeditor.h"
 #include "models/store/bulkeditor.h"
@@ -36,7 +37,10 @@ struct Fixture : StoreFixture
 
     void setToday(QDate today) { clock.setNow(Calendar().startOf(today)); }
     Tracker tracker(const char *name = "Money") const { return unwrap(store->trackers()).forId(idOf(name)); }
-    QList<DueItem> items() const { return unwrap(dueItems(*store, tracker(), unwrap(store->today()))); }
+    QList<DueItem> items() const
+    {
+        return unwrap(dueItems(DeviceEntries(*store), tracker(), unwrap(store->today())));
+    }
     Result<RecordId> addEntry(const EntryFields &entry)
     {
         return store->addEntry(unwrap(checkEntry(entry, tracker())));
@@ -195,8 +199,8 @@ private Q_SLOTS:
         f.create("Other");
         for (const char *name : {"Money", "Other"}) {
             f.setRule(u"1"_s, day(3, 1), "900", name);
-            unwrap(f.store->addEntry(
-                checked(unwrap(dueItems(*f.store, f.tracker(name), day(3, 1))).first().entry)));
+            unwrap(f.store->addEntry(checked(
+                unwrap(dueItems(DeviceEntries(*f.store), f.tracker(name), day(3, 1))).first().entry)));
         }
         const TrackerMapping mapping = TrackerMapping::propose(f.tracker("Other"), f.tracker());
         QCOMPARE(unwrap(findDuplicates(*f.store, mapping)).size(), 1);

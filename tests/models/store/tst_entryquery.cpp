@@ -1,4 +1,4 @@
-#include "models/recurring/dueitems.h"
+#include "models/recurring/ruleentries.h"
 #include "models/store/entryqueries.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/testing.h"

@@ -1,4 +1,3 @@
-#include "models/recurring/dueitems.h"
 #include "models/store/readingquery.h"
 #include "models/subjects/medication/medication.h"
 #include "models/tracker/valuetext.h"

@@ -64,6 +64,7 @@ private Q_SLOTS:
         childNamed<QCheckBox>(dialog, "canReadCheckBox")->click();
         button->click();
         QVERIFY(requests.value(1).value(1).toStringList().contains(u"read"_s));
+        QVERIFY(requests.value(1).value(1).toStringList().contains(u"figures"_s));
     }
 
     void validatesPasswords_data()

@@ -1,6 +1,7 @@
 #include "models/subjects/money/import/pairfinder.h"
 
-#include "models/recurring/dueitems.h"
+#include "models/overview/dueitems.h"
+#include "models/store/deviceentries.h"
 #include "models/store/entrystore.h"
 #include "models/store/importclaims.h"
 #include "models/subjects/money/payment.h"
@@ -115,7 +116,8 @@ Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tr
             return entry.hasImportedRow() || !paymentOf(tracker, entry.fields);
         });
     }
-    TRY_ASSIGN(const QList<DueItem> items, dueItems(store, tracker, days.to.addDays(maxBookingDelay)));
+    TRY_ASSIGN(const QList<DueItem> items,
+               dueItems(DeviceEntries(store), tracker, days.to.addDays(maxBookingDelay)));
     for (const DueItem &item : items) {
         // If the user has typed the payment, pairing the row with the item would record it twice. The period
         // of the item then only extends the dates that the row can have.

@@ -1,4 +1,4 @@
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"

@@ -1,4 +1,4 @@
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 #include "models/calendar/accountsettings.h"
 #include "sync/internal/protocol/sessionmessages.h"
 #include "tests/app/server/phonehelpers.h"
@@ -350,7 +350,8 @@ private:
     /// Pairs a phone that may read \p tracker, and requests its overview.
     ServerResponse overview(const char *tracker, QDate date)
     {
-        const QStringList grants = phoneGrants({testtrackers::simple(tracker)}, false, true);
+        const QStringList grants =
+            phoneGrants({testtrackers::simple(tracker)}, false, PhoneReading::RecentEntries);
         const TestAccount phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann, grants));
         return m_fixture->send(authenticated(jsonRequest("GET", overviewTarget(date), {}), phone));
     }

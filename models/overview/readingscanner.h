@@ -9,12 +9,11 @@
 
 namespace daybook {
 
-class RecordCursor;
-class RecordReader;
+class EntryRows;
+class EntrySource;
 class ValueIterator;
 
-/// The ReadingSource for the entries of one tracker in the database. Use it only in the thread of its
-/// reader.
+/// The ReadingSource for the entries of one tracker in an EntrySource.
 ///
 /// It moves the values that findImpossibleValues() finds to Reading::impossible.
 class ReadingScanner final : public ReadingSource
@@ -22,7 +21,7 @@ class ReadingScanner final : public ReadingSource
 public:
     /// A scan fails with Canceled if \p progress cancels it. If \p label is set, a scan omits the entries
     /// with another label, and the other shares of a split payment.
-    ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
+    ReadingScanner(const EntrySource &entries, const TrackerView &tracker, Progress progress,
                    const std::optional<QString> &label = {});
 
     /// Makes scan() omit the readings with one of \p keys.
@@ -43,7 +42,7 @@ private:
 
     QStringList valueFields() const;
     Reading emptyReading() const;
-    bool readRow(const RecordCursor &row, Reading &reading);
+    bool readRow(const EntryRows &row, Reading &reading);
     void readShares(const FieldValue &parts, Reading &reading) const;
     bool reduceToLabel(Reading &reading) const;
     bool readValues(const FieldValue &stored, Reading::Values &values, Reading &reading);
@@ -51,7 +50,7 @@ private:
     Result<QSet<qint64>> readImpossibleKeys(qsizetype field);
     const Member &memberFor(const ValueIterator &value);
 
-    const RecordReader &m_reader;
+    const EntrySource &m_entries;
     TrackerView m_tracker;
     bool m_hasLabelFigures;
     std::vector<FieldScale> m_scales;     ///< by visible field

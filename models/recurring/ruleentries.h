@@ -1,20 +1,12 @@
 #pragma once
 
-#include "models/recurring/rule/dueitem.h"
-#include "models/statistics/summary.h"
+#include "models/tracker/tracker.h"
 
 namespace daybook {
 
 class Query;
 class RecordReader;
 struct TrackerMapping;
-
-/// Returns the items of \p tracker that are due on or before \p lastDay, oldest first. An archived or deleted
-/// tracker has no such items. Returns at most 1,000 for each rule, because the clock may be wrong. Writes
-/// nothing.
-///
-/// Pass today for the list of the user, and a later day for a budget or an import.
-Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &tracker, QDate lastDay);
 
 Query entriesOfRule(const RecordId &ruleId); ///< selects the entries that name the rule
 /// Returns the Occurrence::period of each of the entriesOfRule().

@@ -1,13 +1,12 @@
-#include "models/store/readingscanner.h"
+#include "models/overview/readingscanner.h"
 
 #include "models/checks/plausibility.h"
+#include "models/entry/entryscan.h"
 #include "models/entry/fieldtext.h"
 #include "models/entry/paymentshares.h"
-#include "models/query/entryfilter.h"
+#include "models/overview/entrysource.h"
 #include "models/statistics/statistics.h"
 #include "sync/internal/textsearch.h"
-
-#include <DaybookSync/RecordReader>
 
 #include <algorithm>
 
@@ -18,7 +17,7 @@ namespace daybook {
 namespace {
 
 /// The fields with which both cursors start. Each further field slows a scan down by about 10%.
-enum ReadingField { ClockField, ValuesField, ReplacedReadingsField };
+enum ReadingField { ValuesField, ReplacedReadingsField };
 
 bool isWithinLimits(const Reading &reading, const std::vector<PhysicalLimits> &limits)
 {
@@ -31,9 +30,9 @@ bool isWithinLimits(const Reading &reading, const std::vector<PhysicalLimits> &l
 
 } // namespace
 
-ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
+ReadingScanner::ReadingScanner(const EntrySource &entries, const TrackerView &tracker, Progress progress,
                                const std::optional<QString> &label)
-    : m_reader(reader),
+    : m_entries(entries),
       m_tracker(tracker),
       m_hasLabelFigures(!tracker.visibleFields().isEmpty() && hasLabelFigures(tracker)),
       m_scales(FieldScale::forView(tracker)),
@@ -54,8 +53,8 @@ Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, c
     const bool hasParts = hasLabel && m_tracker.spendingField();
     if (hasParts)
         fields += u"parts"_s;
-    const EntryFilter filter{.trackerId = m_tracker.id, .from = dates.from, .to = dates.to};
-    TRY_ASSIGN(auto row, m_reader.cursor(filter.toQuery({.direction = order}), fields));
+    TRY_ASSIGN(const auto rows, m_entries.rows(m_tracker.id, dates, order, fields));
+    EntryRows &row = *rows;
 
     constexpr int rowsPerCancelCheck = 1024;
     Reading reading = emptyReading();
@@ -109,9 +108,9 @@ bool ReadingScanner::reduceToLabel(Reading &reading) const
 Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
 {
     const int labelField = int(valueFields().size());
-    TRY_ASSIGN(auto row,
-               m_reader.cursorAt(entryCollection().name, keys,
-                                 valueFields() + QStringList{u"label"_s, u"note"_s, u"confirmed"_s}));
+    TRY_ASSIGN(const auto rows,
+               m_entries.rowsAt(keys, valueFields() + QStringList{u"label"_s, u"note"_s, u"confirmed"_s}));
+    EntryRows &row = *rows;
     for (QList<Reading> found;;) {
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
@@ -130,7 +129,7 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
 /// Returns the fields that readRow() needs, in the order of ReadingField.
 QStringList ReadingScanner::valueFields() const
 {
-    QStringList fields{clockField, u"values"_s};
+    QStringList fields{u"values"_s};
     if (m_tracker.kind == TrackerKind::Meter)
         fields += u"replacedReadings"_s;
     return fields;
@@ -146,10 +145,10 @@ Reading ReadingScanner::emptyReading() const
 }
 
 /// Overwrites the key, the time and all values of \p reading. Returns false if a value is too large.
-bool ReadingScanner::readRow(const RecordCursor &row, Reading &reading)
+bool ReadingScanner::readRow(const EntryRows &row, Reading &reading)
 {
     reading.key = row.key();
-    reading.recordedAt = decodeClock(row.derivedValue(ClockField));
+    reading.recordedAt = row.recordedAt();
     reading.inconvertible.clear();
     reading.impossible.clear();
     return readValues(row.value(ValuesField), reading.values, reading) &&
@@ -199,9 +198,9 @@ Result<void> ReadingScanner::removeImpossibleValues(Reading &reading)
 Result<QSet<qint64>> ReadingScanner::readImpossibleKeys(qsizetype field)
 {
     const int confirmedField = int(valueFields().size());
-    const EntryFilter filter{.trackerId = m_tracker.id};
-    TRY_ASSIGN(auto row, m_reader.cursor(filter.toQuery({.direction = Qt::AscendingOrder}),
-                                         valueFields() << u"confirmed"_s));
+    TRY_ASSIGN(const auto rows,
+               m_entries.rows(m_tracker.id, {}, Qt::AscendingOrder, valueFields() << u"confirmed"_s));
+    EntryRows &row = *rows;
     Reading reading = emptyReading();
     for (std::vector<RecordedValue> values;;) {
         TRY(m_progress.check());

@@ -1,7 +1,11 @@
-#include "app/server/trackers/daybookendpoints.h"
+#include "app/server/daybookendpoints.h"
 
+#include "app/server/phone/phonedefinitions.h"
+#include "app/server/phone/phoneentry.h"
+#include "app/server/phone/phonefigures.h"
+#include "app/server/phone/phoneoverview.h"
+#include "app/server/phone/threadlanguage.h"
 #include "app/server/trackers/entryrequest.h"
-#include "app/server/trackers/phonerequests.h"
 #include "app/server/trackers/readingrequest.h"
 #include "models/subjects/journal/notelimit.h"
 #include "models/tracker/trackerlist.h"
@@ -101,6 +105,8 @@ void addDaybookEndpoints(ServiceOptions &options)
     options.decodePhoneEntry = decodePhoneEntry;
     options.listPhoneDefinitions = listPhoneDefinitions;
     options.readPhoneOverview = readPhoneOverview;
+    options.readPhoneFigures = std::bind_front(&PhoneFigures::read, std::make_shared<PhoneFigures>());
+    ThreadLanguage::install();
     options.webApp = webAppResponses();
     options.startPage = startPageResponse();
 }

@@ -18,5 +18,9 @@ Result<QByteArray> readKeyFingerprint(const QString &path);
 /// Returns the IPv4 addresses of this computer, except for loopback. The first is the one that other
 /// computers in its network most likely reach.
 QStringList networkAddresses();
+/// Returns the addresses at which a server that listens on \p listenAddress can be reached from its network,
+/// followed by the name of this computer in multicast DNS, such as `kitchen.local`.
+QStringList homeHosts(const QString &listenAddress);
+bool isWildcard(const QString &address); ///< true for an address that stands for all interfaces
 
 } // namespace daybook::server

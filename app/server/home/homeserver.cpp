@@ -1,12 +1,12 @@
-#include "app/server/homeserver.h"
+#include "app/server/home/homeserver.h"
 
-#include "sync/internal/filesystem.h"
+#include "app/server/home/certificates.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QMultiMap>
-#include <QRandomGenerator>
-#include <QTemporaryFile>
+#include <QRegularExpression>
+#include <QSysInfo>
 
 #include <openssl/pem.h>
 
@@ -22,41 +22,6 @@ namespace daybook::server {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-template<typename T>
-auto owned(T *pointer, void (*release)(T *))
-{
-    return std::unique_ptr<T, void (*)(T *)>(pointer, release);
-}
-
-/// Returns a new key and its certificate in PEM format, or an empty array after a failure.
-QByteArray generateCertificate()
-{
-    const auto key = owned(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"), EVP_PKEY_free);
-    const auto certificate = owned(X509_new(), X509_free);
-    const auto output = owned(BIO_new(BIO_s_mem()), BIO_free_all);
-    if (!key || !certificate || !output)
-        return {};
-    X509_NAME *name = X509_get_subject_name(certificate.get());
-    // A browser refuses two certificates with the same issuer and serial number.
-    const quint64 serialNumber = QRandomGenerator::system()->generate64() / 2 + 1;
-    // A computer without a battery starts with a wrong date. For the end, see RFC 5280, section 4.1.2.5.
-    const bool isWritten =
-        X509_set_version(certificate.get(), X509_VERSION_3) &&
-        ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate.get()), serialNumber) &&
-        ASN1_TIME_set_string_X509(X509_getm_notBefore(certificate.get()), "20000101000000Z") &&
-        ASN1_TIME_set_string_X509(X509_getm_notAfter(certificate.get()), "99991231235959Z") &&
-        X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC,
-                                   reinterpret_cast<const unsigned char *>("Daybook home server"), -1, -1,
-                                   0) &&
-        X509_set_issuer_name(certificate.get(), name) && X509_set_pubkey(certificate.get(), key.get()) &&
-        X509_sign(certificate.get(), key.get(), EVP_sha256()) &&
-        PEM_write_bio_X509(output.get(), certificate.get()) &&
-        PEM_write_bio_PrivateKey(output.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr);
-    char *text = nullptr;
-    const long size = BIO_get_mem_data(output.get(), &text);
-    return isWritten ? QByteArray(text, size) : QByteArray();
-}
 
 /// Returns the local address of the default route, or 0. Connecting a UDP socket sends nothing.
 in_addr_t defaultRouteAddress()
@@ -80,27 +45,14 @@ in_addr_t defaultRouteAddress()
 
 Result<void> createHomeCertificate(const QString &path)
 {
-    const QFileInfo target(path);
-    if (target.exists()) {
+    if (QFileInfo::exists(path)) {
         TRY(readKeyFingerprint(path));
         return {};
     }
-    const QByteArray content = generateCertificate();
-    if (content.isEmpty())
-        return Error{ErrorKind::Internal, u"OpenSSL cannot create a certificate. Check its installation."_s};
-    QDir().mkpath(target.absolutePath());
-    QTemporaryFile file(path + ".partial-XXXXXX"_L1); // Only its owner can read it.
-    const bool isWritten =
-        file.open() && file.write(content) == content.size() && file.flush() && syncFile(file.handle());
-    if (!isWritten || !file.rename(path))
-        return Error{
-            ErrorKind::StoreUnavailable,
-            u"Cannot write %1: %2. Check the free disk space and the permissions of the folder."_s.arg(
-                path, file.errorString())};
-    file.setAutoRemove(false);
-    if (!syncFolder(target.absolutePath()))
-        return Error{ErrorKind::StoreUnavailable, u"Cannot flush %1. Check the disk."_s.arg(path)};
-    return {};
+    const KeyPointer key = generateKey();
+    // A computer without a battery starts with a wrong date.
+    const QByteArray certificate = issueCertificate({.name = "Daybook home server", .key = key.get()});
+    return storeIdentity(path, certificate, key.get());
 }
 
 Result<QByteArray> readKeyFingerprint(const QString &path)
@@ -153,6 +105,19 @@ QStringList networkAddresses()
         addresses.insert(rank, QString::fromLatin1(inet_ntop(AF_INET, &address, text.data(), text.size())));
     }
     return addresses.values();
+}
+
+bool isWildcard(const QString &address) { return address == "0.0.0.0"_L1 || address == "::"_L1; }
+
+QStringList homeHosts(const QString &listenAddress)
+{
+    QStringList hosts = isWildcard(listenAddress) ? networkAddresses() : QStringList(listenAddress);
+    // Without the suffix, a host name such as "shop" would permit a whole top-level domain.
+    static const QRegularExpression label(u"^[a-z0-9][a-z0-9-]*$"_s);
+    if (const QString name = QSysInfo::machineHostName().section(u'.', 0, 0).toLower();
+        label.match(name).hasMatch())
+        hosts += name + ".local"_L1;
+    return hosts;
 }
 
 } // namespace daybook::server

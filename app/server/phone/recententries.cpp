@@ -1,4 +1,4 @@
-#include "app/server/trackers/recententries.h"
+#include "app/server/phone/recententries.h"
 
 #include "models/checks/plausibility.h"
 #include "models/statistics/readings/fieldscale.h"
