@@ -211,7 +211,7 @@ const QList<OptionSpec> settings = {
      "(default: ~/.local/share/daybook-server/server.sqlite)",
      setDatabase},
     {u"home"_s, nullptr,
-     "Serve the home network with HTTPS and a lasting\nkey, whose fingerprint is part of each link",
+     "Serve the home network with HTTPS: a lasting key\nfor computers, and an authority for phones",
      [](ServerOptions &options, const QString &value) -> Result<void> {
          TRY(assign(options.isHome, value));
          return options.isHome ? assign(options.http.host, u"0.0.0.0"_s)

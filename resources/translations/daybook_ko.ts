@@ -6836,14 +6836,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>휴대전화 추가</translation>
     </message>
     <message>
-        <source>&amp;Show Code</source>
-        <translation>코드 표시(&amp;S)</translation>
-    </message>
-    <message>
-        <source>The code has expired. Choose Show Code to get a new one.</source>
-        <translation>코드가 만료되었습니다. 코드 표시를 선택하여 새 코드를 받으세요.</translation>
-    </message>
-    <message>
         <source>Trackers</source>
         <translation>트래커</translation>
     </message>
@@ -6884,22 +6876,6 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
         <translation>트래커를 하나 이상 선택하세요.</translation>
     </message>
     <message>
-        <source>Show &amp;recent entries on the phone</source>
-        <translation>휴대전화에 최근 기록 표시(&amp;R)</translation>
-    </message>
-    <message>
-        <source>A phone adds entries in its browser, also offline. It needs an HTTPS address of the server that it trusts.</source>
-        <translation>휴대전화 브라우저에서 오프라인일 때도 기록을 추가할 수 있습니다. 휴대전화가 신뢰하는 서버의 HTTPS 주소가 필요합니다.</translation>
-    </message>
-    <message>
-        <source>The phone can then read the last entry, today’s entries and the labels of these trackers, from all devices. It can never read notes.</source>
-        <translation>휴대전화에서 모든 기기에 있는 이 트래커의 마지막 기록, 오늘의 기록, 라벨을 읽을 수 있게 됩니다. 메모는 읽을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Put a proxy such as Caddy in front of the server, and set public-url to its address. See “Phones” in the server guide.</source>
-        <translation>서버 앞에 Caddy 같은 프록시를 두고 public-url을 그 주소로 설정하세요. 서버 안내서의 “Phones”를 참고하세요.</translation>
-    </message>
-    <message>
         <source>The server’s address works only on this computer. %1</source>
         <translation>이 서버 주소는 이 컴퓨터에서만 사용할 수 있습니다. %1</translation>
     </message>
@@ -6910,6 +6886,30 @@ Trust the key only if the server administrator confirms this SHA-256 fingerprint
     <message>
         <source>A phone does not trust the server’s own certificate, so its browser warns, and the page cannot start offline. %1</source>
         <translation>휴대전화는 서버의 자체 인증서를 신뢰하지 않으므로 브라우저에 경고가 표시되고 페이지를 오프라인에서 시작할 수 없습니다. %1</translation>
+    </message>
+    <message>
+        <source>Show &amp;figures and recent entries on the phone</source>
+        <translation>휴대전화에 수치와 최근 기록 표시(&amp;F)</translation>
+    </message>
+    <message>
+        <source>The code has expired. Choose Next to get a new one.</source>
+        <translation>코드가 만료되었습니다. 새 코드를 받으려면 다음을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>A phone adds entries in its browser, also offline.</source>
+        <translation>휴대전화는 브라우저에서 기록을 추가하며 오프라인에서도 작동합니다.</translation>
+    </message>
+    <message>
+        <source>The phone can then read the cards of Today, the due items and the last 30 days of these trackers, from all devices. It can never read notes.</source>
+        <translation>그러면 휴대전화가 모든 기기에서 입력한 이 트래커의 오늘 카드, 예정 항목, 최근 30일 기록을 읽을 수 있습니다. 메모는 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Start the server with --home, or set its public-url. See “Phones” in the server guide.</source>
+        <translation>서버를 --home으로 시작하거나 public-url을 설정하세요. 서버 안내서의 “Phones”를 참고하세요.</translation>
+    </message>
+    <message>
+        <source>Ne&amp;xt</source>
+        <translation>다음(&amp;X)</translation>
     </message>
 </context>
 <context>
@@ -6998,6 +6998,33 @@ Last error: %2</source>
     <message>
         <source>Attempt %1. %2.</source>
         <translation>시도 %1. %2.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::AuthorityPage</name>
+    <message>
+        <source>QR code with the link to the certificate</source>
+        <translation>인증서 링크가 담긴 QR 코드</translation>
+    </message>
+    <message>
+        <source>First install this server’s certificate on the phone. It is valid only for this server, and for no other website. Skip this step if the phone already has it.</source>
+        <translation>먼저 이 서버의 인증서를 휴대전화에 설치하세요. 이 인증서는 이 서버에만 유효하며 다른 웹사이트에는 유효하지 않습니다. 이미 설치되어 있으면 이 단계를 건너뛰세요.</translation>
+    </message>
+    <message>
+        <source>1. Open the link on the phone. Continue past the browser’s warning, and download the file.</source>
+        <translation>1. 휴대전화에서 링크를 여세요. 브라우저 경고가 나타나면 계속 진행하여 파일을 다운로드하세요.</translation>
+    </message>
+    <message>
+        <source>Lin&amp;k:</source>
+        <translation>링크(&amp;K):</translation>
+    </message>
+    <message>
+        <source>2. On Android, search the settings for “CA certificate”, and select the file. On iOS, install the profile in the settings, and turn it on in General › About › Certificate Trust Settings.</source>
+        <translation>2. Android에서는 설정에서 “CA 인증서”를 검색하여 파일을 선택하세요. iOS에서는 설정에서 프로파일을 설치한 다음 일반 › 정보 › 인증서 신뢰 설정에서 켜세요.</translation>
+    </message>
+    <message>
+        <source>3. Open the details of the certificate. If its SHA-256 fingerprint is not the following one, remove the certificate.</source>
+        <translation>3. 인증서 세부 정보를 여세요. SHA-256 지문이 아래와 다르면 인증서를 제거하세요.</translation>
     </message>
 </context>
 <context>
@@ -7554,12 +7581,12 @@ Last error: %2</source>
         <translation>다른 컴퓨터와 휴대전화를 사용하려면 Daybook 서버의 계정이 필요합니다.</translation>
     </message>
     <message>
-        <source>To start your own server, run “daybook-server serve --home” on a Linux computer in your network. Then sign in with the link that it prints. A phone also needs an HTTPS address that it trusts; see the server guide.</source>
-        <translation>직접 서버를 운영하려면 같은 네트워크의 Linux 컴퓨터에서 “daybook-server serve --home”을 실행한 후 출력된 링크로 로그인하세요. 휴대전화에는 신뢰할 수 있는 HTTPS 주소도 필요합니다. 서버 안내서를 참고하세요.</translation>
-    </message>
-    <message>
         <source>&amp;Sign In…</source>
         <translation>로그인(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>To start your own server, run “daybook-server serve --home” on a Linux computer in your network. Then sign in with the link that it prints.</source>
+        <translation>직접 서버를 시작하려면 네트워크의 Linux 컴퓨터에서 “daybook-server serve --home”을 실행하세요. 그런 다음 출력된 링크로 로그인하세요.</translation>
     </message>
 </context>
 <context>

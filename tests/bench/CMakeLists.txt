@@ -16,6 +16,7 @@ add_executable(daybook-bench
   linkbenchmark.cpp
   longpollbenchmark.cpp
   main.cpp
+  phonebenchmark.cpp
   programrun.cpp programrun.h
   pullbenchmark.cpp
   pushbenchmark.cpp

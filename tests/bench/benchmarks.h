@@ -58,6 +58,7 @@ Result<QList<ReportRow>> measureUpgrade(const QDir &folder, const Scale &scale);
 Result<QList<ReportRow>> measureRelatedRecords(const QDir &folder, const Scale &scale);  ///< P15
 Result<QList<ReportRow>> measureLongEntries(const QDir &folder, const Scale &scale);     ///< P16
 Result<QList<ReportRow>> measureSubjects(const QDir &folder, const Scale &scale);        ///< P17
+Result<QList<ReportRow>> measurePhoneFigures(const QDir &folder, const Scale &scale);    ///< P18
 Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 Result<QList<ReportRow>> measureSlowLink(const QDir &folder, const Scale &scale);        ///< L3

@@ -63,6 +63,7 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
         {"P15", measureRelatedRecords},
         {"P16", measureLongEntries},
         {"P17", measureSubjects},
+        {"P18", measurePhoneFigures},
         {"L1", measureClientLatencies},
         {"L2", measureServerLatencies},
         {"L3", measureSlowLink},

@@ -46,7 +46,7 @@ AddPhoneDialog::AddPhoneDialog(QList<Tracker> trackers, QWidget *parent)
     m_message->setObjectName(u"message"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Close);
     m_submitButton = buttons->button(QDialogButtonBox::Ok);
-    m_submitButton->setText(tr("&Next"));
+    m_submitButton->setText(tr("Ne&xt"));
     m_submitButton->setObjectName(u"showCodeButton"_s);
     buttons->setFocusProxy(nullptr); // Otherwise, Tab skips Close while the other button is hidden.
 

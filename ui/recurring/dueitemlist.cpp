@@ -215,7 +215,7 @@ QList<DueItemList::Row> DueItemList::doseRows(const Tracker &tracker)
     const auto summary = m_state.summaries().constFind(tracker.id);
     if (summary == m_state.summaries().cend())
         return rows;
-    for (const auto &[text, duplicate] : doseNoticesOf(tracker, *summary, locale())) {
+    for (const auto &[text, duplicate, repeated] : doseNoticesOf(tracker, *summary, locale())) {
         QList<BannerButton> buttons{
             {"refillButton", tr("Refill…"), [this, id = tracker.id] { Q_EMIT refillRequested(id); }}};
         if (duplicate)

@@ -313,7 +313,7 @@ bool CredentialController::checkAccount(QAction &signIn)
     openConfirmation(
         &m_context.window, tr("Other computers and phones need an account on a Daybook server."),
         tr("To start your own server, run “daybook-server serve --home” on a Linux computer in your network. "
-           "Then sign in with the link that it prints. "),
+           "Then sign in with the link that it prints."),
         tr("&Sign In…"), [&signIn] { signIn.trigger(); });
     return false;
 }

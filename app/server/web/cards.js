@@ -216,7 +216,9 @@ export function trackerCard(tracker, summary, context, actions) {
   const texts = cardTexts(tracker, summary, coverage, today);
   if (card)
     Object.assign(texts, {headline: card.value, detail: card.when, isEmpty: false});
-  const notes = figures ? figureNotes(tracker, figures, today) : [];
+  // Online, new figures follow a change at once, and a note in between would move the buttons of other cards.
+  const needsNotes = !context.areFiguresCurrent || !card || figures?.added.some(({state}) => state === 'rejected');
+  const notes = figures && needsNotes ? figureNotes(tracker, figures, today) : [];
   texts.detail = joined(texts.detail, impossibleText(tracker, summary.known.find(reading => reading.impossibleValues)));
   const isRating = tracker.subject === 'mood' && tracker.fields[0].input === 'rating';
   const rating = isRating && summary.today[0] ? numberOf(summary.today[0], tracker.fields[0]) : undefined;

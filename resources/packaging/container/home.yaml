@@ -8,8 +8,8 @@ services:
       dockerfile: resources/packaging/container/Containerfile
     environment:
       DAYBOOK_SERVER_HOME: "true"
-      # For phones, behind a proxy on this machine:
-      #DAYBOOK_SERVER_PUBLIC_URL: "https://daybook.home.arpa"
+      # Only if phones connect through a proxy on this machine:
+      #DAYBOOK_SERVER_PUBLIC_URL: "https://daybook.example.org"
       #DAYBOOK_SERVER_TRUSTED_PROXY: "127.0.0.1"
     network_mode: host # The links must contain the address of this machine, not that of the container.
     volumes:

@@ -1,6 +1,7 @@
 #include "app/server/api/router.h"
 #include "app/server/auth/accountservice.h"
 #include "app/server/daybookendpoints.h"
+#include "app/server/phone/phoneentry.h"
 #include "app/server/records/changecursor.h"
 #include "app/server/trackers/entryrequest.h"
 #include "app/server/trackers/readingrequest.h"

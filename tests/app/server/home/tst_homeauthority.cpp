@@ -75,7 +75,7 @@ private Q_SLOTS:
              .issuerName = issuer.toUtf8(),
              .issuerKey = stolen.get(),
              .extensions = {{"authorityKeyIdentifier", "keyid:always"}, {"subjectAltName", forgedName}}});
-        VERIFY_CONTAINS(verify(forged), u"permitted subtree violation"_s);
+        QVERIFY(verify(forged).contains(u"permitted subtree violation"));
     }
 
     void renewsCertificateWithinLimitsOfPhones()
@@ -98,7 +98,7 @@ private Q_SLOTS:
         m_hosts = {vpn, address, u"renamed.local"_s};
         const QByteArray replacement = m_authority->current().certificate;
         QCOMPARE(verify(m_authority->serverCertificate({}, address), u"-verify_ip"_s, address), u"OK");
-        VERIFY_CONTAINS(verify(m_authority->serverCertificate({}, vpn)), u"permitted subtree violation"_s);
+        QVERIFY(verify(m_authority->serverCertificate({}, vpn)).contains(u"permitted subtree violation"));
         m_installed = replacement;
         QCOMPARE(verify(m_authority->serverCertificate({}, vpn), u"-verify_ip"_s, vpn), u"OK");
     }
@@ -107,7 +107,7 @@ private Q_SLOTS:
     {
         QFile file(m_folder->filePath(u"authority.pem"_s));
         QVERIFY(file.resize(100));
-        VERIFY_CONTAINS(open().error().detail, u"authority.pem is damaged"_s);
+        QVERIFY(open().error().detail.contains(u"authority.pem is damaged"));
         QCOMPARE(file.size(), 100);
     }
 

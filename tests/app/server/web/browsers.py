@@ -37,6 +37,8 @@ def start_chromedriver():
 class ChromiumPhone(Phone):
     """Only loopback hosts and insecure.test resolve."""
 
+    resolver_rules = 'MAP insecure.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'
+
     def __init__(self, folder):
         self.profile = folder / 'browser'
         self.start()
@@ -49,7 +51,7 @@ class ChromiumPhone(Phone):
             '--headless', '--disable-gpu', '--disable-component-update', '--no-proxy-server',
             # These features start processes that the tests do not use.
             '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
-            '--host-resolver-rules=MAP insecure.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+            f'--host-resolver-rules={self.resolver_rules}',
             f'--user-data-dir={self.profile}', '--accept-lang=en-US', *['--no-sandbox'] * (os.geteuid() == 0)])
         self.driver = webdriver.Remote(f'http://127.0.0.1:{port}', options=options)
         self.driver.command_executor._commands['executeCdpCommand'] = ('POST', '/session/$sessionId/goog/cdp/execute')

@@ -83,7 +83,8 @@ class Server(http.server.ThreadingHTTPServer):
     def start(self):
         command = self.command('serve', '--listen', '127.0.0.1:0', '--registration', 'open', '--sign-ups-per-hour', '0',
                                '--log-level', 'warning')
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
+        # No figure may depend on the time zone of the server.
+        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env={**os.environ, 'TZ': 'Pacific/Honolulu'})
         self.upstream = self.process.stdout.readline().strip().removeprefix('listening on http://')
 
     def stop(self):
