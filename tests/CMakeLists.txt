@@ -241,7 +241,7 @@ set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/run ${test_programs})
 add_test(NAME web_webkit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/run ${test_programs})
 set_tests_properties(web_webkit PROPERTIES ENVIRONMENT DAYBOOK_BROWSER=webkit)
-set_tests_properties(web web_webkit PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Start the longest tests first.
+set_tests_properties(web web_webkit PROPERTIES TIMEOUT 1500 PROCESSORS 2 COST 1000) # Start the longest tests first.
 add_test(NAME web_types COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/check-types)
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

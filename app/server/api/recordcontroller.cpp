@@ -390,13 +390,7 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
     if (!completed)
         return gate(transaction, actor).execute(operation, completed.error()).response;
     operation.request.fields = completed->fields;
-    const OperationResult result =
-        gate(transaction, actor).execute(operation, checkRecordRequest(draft.collection, operation.request));
-    if (result.changeNumber != 0) {
-        for (const Record &companion : completed->companions)
-            writeCompanion(transaction, actor, operation, companion);
-    }
-    return result.response;
+    return executeWithCompanions(transaction, actor, operation, completed->companions);
 }
 
 ServerResponse RecordController::executePhoneEdit(Transaction &transaction, const Actor &actor,
@@ -416,9 +410,21 @@ ServerResponse RecordController::executePhoneEdit(Transaction &transaction, cons
     if (const auto problem = checkPhoneChange(record, knownHashes))
         return gate(transaction, actor).execute(operation, problem).response;
     operation.expectedVersion = record->resource.version;
-    return gate(transaction, actor)
-        .execute(operation, checkRecordRequest(draft.collection, operation.request))
-        .response;
+    return executeWithCompanions(transaction, actor, operation, completed->companions);
+}
+
+ServerResponse RecordController::executeWithCompanions(Transaction &transaction, const Actor &actor,
+                                                       const RecordOperation &operation,
+                                                       const QList<Record> &companions) const
+{
+    const OperationResult result =
+        gate(transaction, actor)
+            .execute(operation, checkRecordRequest(operation.collection, operation.request));
+    if (result.changeNumber != 0) {
+        for (const Record &companion : companions)
+            writeCompanion(transaction, actor, operation, companion);
+    }
+    return result.response;
 }
 
 void RecordController::writeCompanion(Transaction &transaction, const Actor &actor,

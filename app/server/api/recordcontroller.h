@@ -48,6 +48,9 @@ private:
                                 const RecordDraft &draft) const;
     ServerResponse executePhoneEdit(Transaction &transaction, const Actor &actor, const QByteArray &key,
                                     const RecordDraft &draft, QByteArrayList knownHashes) const;
+    ServerResponse executeWithCompanions(Transaction &transaction, const Actor &actor,
+                                         const RecordOperation &operation,
+                                         const QList<Record> &companions) const;
     void writeCompanion(Transaction &transaction, const Actor &actor, const RecordOperation &cause,
                         const Record &companion) const;
     DraftContext draftContext(const RecordRepository &records, const Actor &actor) const;

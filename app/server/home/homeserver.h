@@ -21,6 +21,6 @@ QStringList networkAddresses();
 /// Returns the addresses at which a server that listens on \p listenAddress can be reached from its network,
 /// followed by the name of this computer in multicast DNS, such as `kitchen.local`.
 QStringList homeHosts(const QString &listenAddress);
-bool isWildcard(const QString &address); ///< true for an address that stands for all interfaces
+bool isWildcard(const QString &address); ///< true for 0.0.0.0 and ::
 
 } // namespace daybook::server

@@ -129,6 +129,7 @@ QByteArray encodeDueItem(const Tracker &tracker, const DueItem &item)
         .text("label", item.entry.label)
         .rawJson("values", jsonArray(values))
         .boolean("hasSimilarEntry", item.similar.has_value())
+        .boolean("isEditable", item.entry.parts.isEmpty() && !item.entry.values.contains(transferKey))
         .object();
 }
 

@@ -80,8 +80,10 @@ void completeFromRule(EntryFields &entry, const DraftContext &context)
     if (!rule)
         return;
     const EntryFields &due = rule->termOn(entry.recordedAt.date()).entry;
-    if (entry.note.isEmpty())
-        entry.note = due.note;
+    const QString note =
+        due.note.isEmpty() || entry.note.isEmpty() ? due.note + entry.note : due.note + u"; "_s + entry.note;
+    if (note.size() <= maximumNoteCodePoints)
+        entry.note = note;
     if (entry.values == due.values)
         entry.parts = due.parts;
 }

@@ -34,9 +34,9 @@ Decoded<QByteArray> PhoneFigures::read(const DraftContext &context, const QUrlQu
     TRY_ASSIGN(const QDate phoneDay, checkPhoneRead(context, query, PhoneReading::Figures));
     const QString language = query.queryItemValue(u"language"_s);
     const QLocale locale(query.queryItemValue(u"locale"_s));
-    // The day of a user who is traveling changes with the phone's day; see findToday().
+    // During a trip, the day of the figures can change with the phone's day; see findToday().
     const QString key = QStringList{context.accountId, context.grants.value_or(QStringList()).join(u','),
-                                    phoneDay.toString(Qt::ISODate), locale.bcp47Name(), language}
+                                    phoneDay.toString(Qt::ISODate), locale.name(), language}
                             .join(u' ');
     const QByteArray stamp = context.series->changeStamp();
     {

@@ -4,8 +4,8 @@ import {disconnect, lostAccountNotice, revokeFileUrls, saveAsFile} from './accou
 import {pair} from './api.js';
 import {trackerCard} from './cards.js';
 import {byId, element, renderList, setText} from './dom.js';
-import {findRepeatedDose} from './doubts.js';
-import {failedStates, isEditable, newEntry} from './entry.js';
+import {findOtherDueDose, findRepeatedDose} from './doubts.js';
+import {isEditable, newEntry} from './entry.js';
 import {doseAt, doseName} from './figures.js';
 import {EntryForm} from './form.js';
 import {entryRow} from './rows.js';
@@ -71,8 +71,8 @@ function isDoubleTap(target) {
 }
 
 let toastTimer = 0;
-/** @type {string | undefined} The record id of the entry that the toast calls saved. */
-let savedId;
+/** @type {string | undefined} The record id of the entry whose change the toast reports. */
+let reportedId;
 
 /**
  * Shows `text` for some seconds, with an Undo button if there is an `undo`. Without arguments, hides both.
@@ -81,7 +81,7 @@ let savedId;
  */
 function showToast(text = '', undo) {
   clearTimeout(toastTimer);
-  savedId = undefined;
+  reportedId = undefined;
   setText('toast-text', text);
   byId('undo').hidden = !undo;
   byId('undo').onclick = () => {
@@ -99,11 +99,12 @@ function showToast(text = '', undo) {
  * @param {Entry} entry
  * @param {() => Promise<unknown>} [undo]
  */
-function report(key, {accountId, tracker, content}, undo) {
+function report(key, {accountId, recordId, tracker, content}, undo) {
   if (accountId !== home?.session.accountId) // The session has ended during the write.
     return;
   setText('error', '');
   showToast(tr(key, [tracker.name, ...formatValues(tracker, content.values)].join(' · ')), undo);
+  reportedId = key === 'notSaved' ? undefined : recordId;
 }
 
 /**
@@ -114,7 +115,6 @@ async function addEntry(entry, draftTarget) {
   listLimit = initialListLimit;
   await store.addEntry(entry, draftTarget);
   report('saved', entry, () => store.deleteEntry(entry).then(() => report('removedEntry', entry)));
-  savedId = entry.recordId;
 }
 
 /**
@@ -126,7 +126,6 @@ async function editEntry(entry, tracker, content) {
   const previous = await store.editEntry(entry, tracker, content);
   const undo = () => store.editEntry(entry, previous.tracker, previous.content).then(() => report('restoredEntry', previous));
   report('saved', {...entry, tracker, content}, undo);
-  savedId = entry.recordId;
 }
 
 /**
@@ -144,17 +143,22 @@ async function saveForm({accountId, target, tracker, entry}, content) {
  * Adds an entry with one tap, after a question if there is a reason for `doubt` or it repeats a dose.
  * @param {Tracker} tracker
  * @param {Omit<Content, 'tracker'>} members
- * @param {{doubt?: string, recordId?: string}} options
+ * @param {string} [doubt]
+ * @param {Partial<Entry>} [properties]
  */
-function addByTap(tracker, members, {doubt, recordId} = {}) {
+function addByTap(tracker, members, doubt, properties) {
   if (!home || isDoubleTap(tracker.id))
     return;
   const content = {tracker: tracker.id, ...members};
-  const question = doubt ?? findRepeatedDose(tracker, content, home.summaries.get(tracker.id));
+  const summary = home.summaries.get(tracker.id);
+  const otherDose = findOtherDueDose(tracker, content, summary);
+  if (otherDose && !confirm(otherDose))
+    return;
+  const question = doubt ?? findRepeatedDose(tracker, content, summary);
   if (question && !confirm(`${question}\n${tr('confirmUnlikely')}`))
     return;
   const entry = newEntry(home.session.accountId, tracker, question ? {...content, confirmed: true} : content);
-  attempt(() => addEntry({...entry, recordId: recordId ?? entry.recordId}));
+  attempt(() => addEntry({...entry, ...properties}));
 }
 
 let lastRating = Promise.resolve();
@@ -189,8 +193,10 @@ const actions = {
     // A late dose can be nearer to the next time.
     addByTap(tracker, {values: [value], recordedAt, dose: doseAt([dose], recordedAt) ? undefined : doseName(dose)});
   },
-  confirmDue(tracker, {id, hasSimilarEntry, ...members}) {
-    addByTap(tracker, members, {doubt: hasSimilarEntry ? tr('confirmSimilar') : undefined, recordId: id});
+  confirmDue(tracker, {id, hasSimilarEntry, isEditable: isPlain, ...members}) {
+    const isTyped = home?.summaries.get(tracker.id)?.figures?.added.some(({content}) =>
+      !content.rule && content.values.some(({number}) => members.values.some(value => value.number === number)));
+    addByTap(tracker, members, hasSimilarEntry || isTyped ? tr('confirmSimilar') : undefined, {recordId: id, isReadOnly: !isPlain});
   },
   keep: entry => attempt(() => editEntry(entry, entry.tracker, {...entry.content, confirmed: true})),
   toggleList({id}) {
@@ -325,7 +331,7 @@ function render() {
   setText('account', state.session.username);
   setText('date', formatDate(state.today.date, {weekday: 'long', month: 'long', day: 'numeric'}));
   renderStatus(state);
-  const refused = state.listed.find(({recordId, state: entryState}) => recordId === savedId && failedStates.includes(entryState));
+  const refused = state.listed.find(({recordId, error}) => recordId === reportedId && error);
   if (refused)
     report('notSaved', refused);
   renderList('accounts', state.lostAccounts.map(account => lostAccountNotice(account, state.session, attempt)));

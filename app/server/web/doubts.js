@@ -1,6 +1,6 @@
 // Finds the unlikely values of a new or an edited entry. The server provides the limits.
 
-import {doseAt} from './figures.js';
+import {doseAt, isDose} from './figures.js';
 import {numberOf, readingOf} from './summary.js';
 import {tr} from './text.js';
 import {formatTime, formatValue, hourMs, instantOf} from './values.js';
@@ -55,15 +55,29 @@ function doubtAbout(field, number, instant, others, range, former) {
  * @param {Content} content
  * @param {Summary | undefined} summary
  */
-export function findRepeatedDose({repeatMinutes, fields: [field]}, content, summary) {
-  /** @param {{values: Value[]}} reading */
-  const isDose = ({values}) => values.some(value => value.field === field.key && value.number > 0);
-  if (!repeatMinutes || !summary || !isDose(content))
+export function findRepeatedDose(tracker, content, summary) {
+  const {repeatMinutes} = tracker;
+  if (!repeatMinutes || !summary || !isDose(tracker, content))
     return undefined;
   const justBefore = summary.known.find(reading =>
-    isDose(reading) && Math.abs(instantOf(content.recordedAt) - instantOf(reading.recordedAt)) <= repeatMinutes * 60_000);
+    isDose(tracker, reading) && Math.abs(instantOf(content.recordedAt) - instantOf(reading.recordedAt)) <= repeatMinutes * 60_000);
   const repeated = justBefore ?? (content.dose ? undefined : doseAt(summary.figures?.doses ?? [], content.recordedAt)?.taken);
   return repeated && tr('repeatedDose', formatTime(repeated.recordedAt) || repeated.recordedAt);
+}
+
+/**
+ * Returns a question if a dose is due, but the new dose in `content` would count for another time.
+ * @param {Tracker} tracker
+ * @param {Content} content
+ * @param {Summary | undefined} summary
+ */
+export function findOtherDueDose(tracker, content, summary) {
+  const doses = summary?.figures?.doses ?? [];
+  const due = doses.find(({state}) => state === 'due');
+  const matched = doseAt(doses, content.recordedAt);
+  if (!due || !matched || matched === due || content.dose || !isDose(tracker, content))
+    return undefined;
+  return tr('confirmOtherDose', formatTime(due.dueFrom), formatTime(matched.dueFrom));
 }
 
 /**

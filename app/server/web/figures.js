@@ -13,6 +13,9 @@ import {dayOf, wallClockOf} from './values.js';
 export const isAfterFigures = (entry, {revision}) =>
   entry.state !== 'superseded' && (entry.revision > revision || isQueued(entry) || entry.state === 'rejected');
 
+/** @type {(drug: Tracker, entry: {values: Value[]}) => boolean} */
+export const isDose = ({fields}, {values}) => values.some(({field, number}) => field === fields[0].key && number > 0);
+
 /**
  * Returns the scheduled dose to which a dose at `recordedAt` belongs, unless the user names another.
  * @template {ScheduledDose} Dose
@@ -41,9 +44,8 @@ export const doseName = ({day, time}) => `${day} ${time}`;
 function doseStates({doses = []}, added, outdatedIds, now) {
   const current = doses.map(dose => outdatedIds.has(dose.taken?.id ?? '') ? {...dose, taken: undefined} : {...dose});
   for (const {recordId, content, tracker} of added) {
-    const isDose = content.values.some(({field, number}) => field === tracker.fields[0].key && number > 0);
     const dose = current.find(other => doseName(other) === content.dose) ?? doseAt(current, content.recordedAt);
-    if (isDose && dose)
+    if (dose && isDose(tracker, content))
       dose.taken ??= {id: recordId, recordedAt: content.recordedAt};
   }
   const clock = wallClockOf(now);

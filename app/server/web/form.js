@@ -2,12 +2,12 @@
 // always saved with the unit that the user saw.
 
 import {byId, element, renderList, setText, trackerIcon} from './dom.js';
-import {findDoubts, findRepeatedDose} from './doubts.js';
+import {findDoubts, findOtherDueDose, findRepeatedDose} from './doubts.js';
 import {createEditors, createReplacementEditor, reject, spreadValues} from './editors.js';
 import * as store from './store.js';
 import {numberOf} from './summary.js';
 import {Problem, errorText, texts, tr} from './text.js';
-import {currentTimestamp, formatDayAndTime, formatValue, formatValues, hourMs, toTimestamp} from './values.js';
+import {currentTimestamp, dateOf, formatDayAndTime, formatValue, formatValues, hourMs, toTimestamp} from './values.js';
 
 const maxLabelCodePoints = 64;
 const maxNoteCodePoints = 2000;
@@ -282,7 +282,7 @@ export class EntryForm {
       reject(fieldInputs()[0], new Problem('empty'));
     const recordedAt = editedTime === undefined ? defaultTime : readEditedTime();
     const {rule, period, dose} = entry?.content ?? {};
-    const keptDose = recordedAt === entry?.content.recordedAt ? dose : undefined;
+    const keptDose = entry && dateOf(recordedAt) === dateOf(entry.content.recordedAt) ? dose : undefined;
     return {tracker: tracker.id, values, label, note, recordedAt, replacedReadings: this.#replacement?.read(), rule, period, dose: keptDose};
   }
 
@@ -340,6 +340,9 @@ export class EntryForm {
     if (keepsValues && content.recordedAt === entry?.content.recordedAt)
       return {...content, confirmed: entry.content.confirmed};
     const summary = this.#summary();
+    const otherDose = entry || editedTime ? undefined : findOtherDueDose(tracker, content, summary);
+    if (otherDose && !confirm(otherDose))
+      return undefined;
     // The ranges are in the units of the current fields, which can differ from those of a draft.
     const current = this.#options.home()?.session.trackers?.find(({id}) => id === tracker.id);
     const isCurrent = JSON.stringify(current?.fields) === JSON.stringify(tracker.fields);

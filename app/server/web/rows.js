@@ -36,7 +36,7 @@ function entryButtons(entry, description, list, actions) {
     return [create('discard', remove)];
   if (!isEditable(entry) || entry.error === 'notDeleted')
     return [];
-  return [create('edit', () => actions.edit(entry)), create('delete', remove)];
+  return [...entry.isReadOnly ? [] : [create('edit', () => actions.edit(entry))], create('delete', remove)];
 }
 
 /**

@@ -191,6 +191,8 @@ export const texts = {
   oldReading: ['%1 of the old meter', '이전 계량기의 %1'],
   noOldReading: ['Enter the last reading of the old meter.', '이전 계량기의 마지막 값을 입력하세요.'],
   repeatedDose: ['This dose may already be recorded (%1).', '이 복용은 이미 기록되었을 수 있습니다(%1).'],
+  confirmOtherDose: ['The dose for %1 is due, but this one would count for %2. Save it for %2? For the due dose, cancel and tap Taken Now.',
+    '%1 복용분이 남아 있지만 이 기록은 %2 복용분으로 계산됩니다. %2 복용분으로 저장하시겠습니까? 남은 복용분이면 취소한 후 지금 복용함을 누르세요.'],
   confirmOldTime: ['Earlier, you chose this time: %1. Save the entry with it? For the current time, cancel and save again.',
     '앞서 선택한 시간은 %1입니다. 이 시간으로 저장하시겠습니까? 현재 시간으로 저장하려면 취소한 후 다시 저장하세요.'],
   invalidPart: ['Enter a whole number without a sign.', '부호 없는 정수를 입력하세요.'],

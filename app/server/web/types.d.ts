@@ -79,6 +79,8 @@ interface Entry {
   /** The definition with which the entry was typed. */
   tracker: Tracker;
   content: Content;
+  /** The form cannot show the entry, which is a transfer or a split payment. */
+  isReadOnly?: boolean;
   editCount: number;
   state: EntryState;
   /** The creation or update whose outcome is unknown. Each retry sends it unchanged. */
@@ -179,6 +181,7 @@ interface DueItem {
   label: string;
   values: Value[];
   hasSimilarEntry: boolean;
+  isEditable: boolean;
 }
 
 /** The card of Today that the server has computed. */

@@ -152,8 +152,11 @@ export function formatValue(field, {number, unit}) {
   if (hasUnitOfField && field.input === 'rating')
     return `${number} ${field.ratingWords[number - 1] ?? ''}`.trim();
   const parts = hasUnitOfField && number !== 0 && partsByInput[field.input];
+  const digits = {minimumFractionDigits: field?.decimals ?? 0};
+  if (unitSymbol(unit) !== unit)
+    return format(number, {...digits, style: 'currency', currency: unit});
   if (!parts)
-    return `${format(number, {minimumFractionDigits: field?.decimals})}\u00a0${unitSymbol(unit)}`.trim();
+    return `${format(number, digits)}\u00a0${unit}`.trim();
   const shownParts = splitNumber(number, parts).filter(({count}) => count !== 0);
   return shownParts.map(({name, count}) => `${format(count, {})}\u00a0${tr(name)}`).join(' ');
 }

@@ -21,6 +21,9 @@
 
 namespace daybook::server::tst_openapi {
 
+const QByteArray dueItemMembers =
+    "\"period\":\"2026-01\",\"rule\":\"" + testtrackers::idOf("rule").toString().toLatin1() + "\",";
+
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
@@ -204,8 +207,11 @@ private Q_SLOTS:
                                     << accepts(decodePairingRequest);
         QTest::newRow("NewPhoneSession")
             << phoneSessionRequest(u"code"_s).body << accepts(decodePhoneSessionRequest);
-        QTest::newRow("PhoneEntry") << phoneEntryJson(entryOne).insert(1, "\"confirmed\":true,")
-                                    << accepts(decodePhoneEntry);
+        QTest::newRow("PhoneEntry")
+            << phoneEntryJson(entryOne).insert(
+                   1, QByteArray(R"("confirmed":true,"dose":"2026-01-13 08:00","replacedReadings":[],)" +
+                                 dueItemMembers))
+            << accepts(decodePhoneEntry);
         const QByteArray change = update({}, {}, "1").body;
         const QByteArray batch =
             encodeBatch({{u"key"_s, "PUT", "/v1/collections/entries/records/" + entryOne, "\"1\"", change}});
@@ -422,6 +428,7 @@ private:
              phoneCreation("p2", entryTwo),
              phoneEdit("e1", entryOne),
              requestAsAnn("GET", overviewTarget(serverDate(m_fixture))),
+             requestAsAnn("GET", figuresTarget(serverDate(m_fixture))),
              phoneDeletion("p3", entryOne),
              requestAsAnn("GET", "/v1/sessions"),
              requestAsAnn("DELETE", "/v1/sessions/" + createOtherSession().toLatin1()),
@@ -468,13 +475,23 @@ private:
               phoneCreation("p1", entryTwo), phoneCreation("p4", entryOne), phoneDeletion("p3", entryTwo),
               phoneEdit("e1", entryTwo), phoneEdit("e2", entryOne),
               phoneEdit("e2", "00000000-0000-4000-8000-000000000001"),
-              requestAsAnn("GET", "/v1/phone/overview"), phoneDeletion("p5", entryOne),
-              phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
+              requestAsAnn("GET", "/v1/phone/overview"), requestAsAnn("GET", "/v1/phone/figures"),
+              phoneDeletion("p5", entryOne), phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
             sendAndValidate(request);
         const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
         sendAndValidate(update("p6", "\"3\"", "7", entry["id"_L1].toString().toLatin1()));
         sendAndValidate(phoneDeletion("p7", entryOne));
         sendAndValidate(phoneEdit("e3", entryOne));
+
+        const EntryFields settling{.trackerId = testtrackers::bloodPressure().id,
+                                   .recordedAt = QDate(2026, 1, 13),
+                                   .note = u"n"_s,
+                                   .occurrence = Occurrence{testtrackers::idOf("rule"), u"2026-01"_s}};
+        QCOMPARE(storeRecord(m_fixture, m_ann, {entryCollection(), testtrackers::idOf("settling"), settling}),
+                 201);
+        ServerRequest confirmation = phoneCreation("p8", entryOne);
+        confirmation.body.insert(1, dueItemMembers);
+        sendAndValidate(confirmation);
     }
 
     void sendRejectedCollectionRequests()

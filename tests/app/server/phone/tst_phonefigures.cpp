@@ -76,10 +76,10 @@ private Q_SLOTS:
 
     void translatesEachResponse()
     {
-        QCOMPARE(card("&language=ko")[u"when"], u"아직 기록 없음"_s);
+        QCOMPARE(card("&language=ko")[u"when"], u"아직 기록이 없습니다"_s);
         QCOMPARE(card()[u"when"], u"No entries yet"_s);
         store("large", payment(1234));
-        QCOMPARE(card("&locale=de-DE")[u"value"], u"1.234,00\u00a0€"_s);
+        QCOMPARE(card("&locale=de-DE")[u"value"], u"1.234,00 €"_s);
     }
 
     void computesAgainOnlyAfterChangeOrOnNextDay()
@@ -180,6 +180,7 @@ private:
     {
         QJsonObject content = m_dueItem;
         content.remove(u"hasSimilarEntry");
+        content.remove(u"isEditable");
         content[u"id"] = QString::fromLatin1(entryOne);
         content[u"tracker"] = m_money.id.toString();
         return m_fixture->send(keyedRequest(m_phone, key.replace(' ', '-'), "POST", "/v1/phone/entries",

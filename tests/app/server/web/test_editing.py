@@ -88,7 +88,8 @@ class EditingTest(PhoneTestCase):
         self.computer('edit', self.computer.id_of(72), '62')
         self.computer('sync')
         self.go_online()
-        self.expect_synced(62)
+        self.phone.expect_badges('changed')
+        self.assertEqual(self.computer.values(), [62])
         self.phone.expect_headline('Weight', '62.0 kg')
 
     def test_expired_response_of_edit_is_no_deletion(self):

@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 
-from fixture import PROGRAMS, wait_for
+from fixture import PROGRAMS, numbers_of, wait_for
 from phone import card
 from phonetestcase import PhoneTestCase, day_at, now
 
@@ -21,9 +21,6 @@ TEMPLATES = {
 class FiguresTest(PhoneTestCase):
     pairing_options = ('--figures',)
 
-    def part(self, tracker, name):
-        return f'{card(tracker)}//*[contains(concat(" ", @class, " "), " {name} ")]'
-
     def expect_doses(self, *texts):
         wait_for(lambda: [text.strip() for text in self.phone.texts('.dose > div')], list(texts))
 
@@ -37,7 +34,7 @@ class FiguresTest(PhoneTestCase):
         self.add_trackers(Cash='--template money --field Amount:EUR:2 --target ..1000 --per month')
         self.computer('recurring', 'add', 'Cash', '900', '--on', str(now().day), '--label', 'Home', '--note', 'a secret')
         self.sync_both()
-        self.phone.expect_texts('.due strong', ['900.00 € · Home'])
+        self.phone.expect_texts('.due strong', ['€900.00 · Home'])
 
     def test_cards_equal_command_line_for_each_template(self):
         for template, values in TEMPLATES.items():
@@ -102,6 +99,7 @@ class FiguresTest(PhoneTestCase):
         self.expect_doses('8:00 AM ✓ Taken · 8:00 AM', '8:00 PM Due, unless another device has recorded it')
         self.phone.set_clock(day_at(20, '19:00'))
         self.phone.tap_separately(f'{card("Pill")}//button[.="Add Dose"]')
+        self.assertIn('would count for 8:00 PM', self.phone.answer(accept=True))
         self.expect_doses('8:00 AM Not recorded', '8:00 PM ✓ Taken · 7:00 PM')
 
     def take_yesterdays_dose_at(self, clock):
@@ -116,11 +114,13 @@ class FiguresTest(PhoneTestCase):
         self.expect_doses('8:00 AM ✓ Taken · 3:00 PM', '8:00 PM')
         self.go_online()
         self.phone.expect_badges('synced')
-        self.phone.expect_idle()
-        self.computer('sync')
+        self.phone.tap('#entries .edit')
+        self.phone.type_time(f'{day_at(-1, "14:45"):%Y-%m-%dT%H:%M}')
+        self.phone.save()
+        wait_for(lambda: self.computer.entries()[0]['time'][11:16], '14:45')
         self.computer('dose', 'take', 'Pill', 'yesterday 20:00', '--at', 'yesterday 20:10')  # Fails if that time is settled.
         self.sync_both()
-        self.expect_doses('8:00 AM ✓ Taken · 3:00 PM', '8:00 PM ✓ Taken · 8:10 PM')
+        self.expect_doses('8:00 AM ✓ Taken · 2:45 PM', '8:00 PM ✓ Taken · 8:10 PM')
 
     def test_dose_of_two_devices_is_question(self):
         self.add_pill()
@@ -153,15 +153,35 @@ class FiguresTest(PhoneTestCase):
             self.phone.expect_text(card('Cash'), '900.00 spent')
             self.computer('delete', self.computer.id_of(900))
             self.sync_both()
-            self.phone.expect_texts('.due strong', ['900.00 € · Home'])
+            self.phone.expect_texts('.due strong', ['€900.00 · Home'])
         self.assertNotIn('secret', self.phone.stored_text())
+
+    def test_keeps_transfer_split_and_note_of_confirmed_payments(self):
+        self.add_rent()
+        self.computer('recurring', 'add', 'Cash', '100', '--on', str(now().day), '--as', 'transfer', '--note', 'Savings')
+        self.computer('recurring', 'add', 'Cash', '20', '--on', str(now().day), '--split', 'Food=5', '--split', 'Fun', '--note', 'Box')
+        self.sync_both()
+        for count in [3, 2, 1]:
+            wait_for(lambda: len(self.phone.texts('.due')), count)
+            self.phone.tap_separately('.confirm')
+        self.phone.expect_badges('synced ' * 3)
+        self.assertEqual(self.phone.texts('#entries .edit'), ['Edit'])
+        self.phone.tap('#entries .edit')
+        self.phone.press('880\t\tless heating')
+        self.phone.save()
+
+        def stored():
+            return {entry['note']: (numbers_of(entry), entry.get('parts')) for entry in self.computer.entries()}
+
+        wait_for(stored, {'a secret; less heating': ({'amount': 880}, None), 'Savings': ({'transfer~own': 100}, None),
+                          'Box': ({'amount': 20}, {'Food': 5, 'Fun': 15})})
 
     def test_undo_makes_payment_due_again(self):
         self.add_rent()
         self.phone.tap('.confirm')
         self.phone.expect_badges('synced')
         self.phone.tap('#undo')
-        self.phone.expect_texts('.due strong', ['900.00 € · Home'])
+        self.phone.expect_texts('.due strong', ['€900.00 · Home'])
         self.assertEqual(self.computer.values(), [])
 
     def test_names_age_and_missing_entries_offline(self):
@@ -171,10 +191,11 @@ class FiguresTest(PhoneTestCase):
         self.phone.expect_texts('.figure-note, #age', [''])
         self.go_offline()
         self.phone.record(12.5, tracker='Cash')
-        self.phone.delete(30)
+        self.phone.tap('#entries .delete[aria-label*="30.00"]')
+        self.phone.answer(accept=True)
         self.phone.expect_text('#age', 'Last updated')
-        self.phone.expect_text(card('Cash'), 'Not included yet: 12.50 €')
-        self.phone.expect_text(card('Cash'), 'Still included: 30.00 €')
+        self.phone.expect_text(card('Cash'), 'Not included yet: €12.50')
+        self.phone.expect_text(card('Cash'), 'Still included: €30.00')
         self.phone.expect_headline('Cash', '€70.00 left')
         self.phone.set_clock(day_at(1, '12:00'))
         self.phone.expect_text(card('Cash'), f'As of {now():%a, %b} {now().day}: €70.00 left')

@@ -330,7 +330,7 @@ class RecordingTest(PhoneTestCase):
 
     def test_typing_keeps_sign_of_spending(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
-        self.assertEqual(self.phone.texts('#trackers .primary'), ['Add -3.2 €'])
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['Add -€3.2'])
         self.phone.record('4.5\t1', tracker='Coffee')
         self.phone.type('Coffee', '2')
         self.phone.tap('.sign')
@@ -369,9 +369,11 @@ class RecordingTest(PhoneTestCase):
 
     def test_saves_displayed_time_after_interruption(self):
         self.phone.type('Weight', '71')
-        displayed = self.phone.find('#time').get_property('value')
-        self.phone.set_clock(now() + datetime.timedelta(hours=11))
+        later = (now() + datetime.timedelta(hours=11)).replace(second=0)
+        self.phone.set_clock(later)
         wait_for(lambda: self.phone.shows('#form-wrong-clock'))  # The warning moves the Save button.
+        displayed = self.phone.find('#time').get_property('value')
+        self.assertEqual(displayed, f'{later:%Y-%m-%dT%H:%M}')
         self.phone.save()
         self.expect_synced(71)
         self.assertEqual(self.computer.entries()[0]['time'][:16], displayed)
@@ -380,7 +382,10 @@ class RecordingTest(PhoneTestCase):
         self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')
         self.assertEqual(self.phone.texts('#trackers .primary'), ['Mark Done'])
         self.phone.record('\t ', tracker='Pills')
-        self.phone.record('\t\tforgot', tracker='Floss')
+        self.phone.type('Floss', '\t\tforgot')
+        self.phone.tap('#save')
+        self.phone.answer(accept=False)
+        self.phone.save()
         self.phone.expect_badges('synced synced')
         self.assertEqual(list(map(numbers_of, self.computer.entries())), [{}, {'pm': 1}])
 
@@ -486,7 +491,7 @@ class RecordingTest(PhoneTestCase):
         self.expect_synced(5)
         self.assertEqual(self.phone.texts('li strong, .badge, img'), [name, '✓ 동기화됨'])
         self.assertEqual(self.phone.devtools('Page.getInstallabilityErrors')['installabilityErrors'], [])
-        self.assertEqual(self.phone.evaluate('{ try { toast.innerHTML = "x"; } catch (error) { return error.name; } }'), 'TypeError')
+        self.assertEqual(self.phone.evaluate('{ try { undo.innerHTML = "x"; } catch (error) { return error.name; } }'), 'TypeError')
         for key, (english, korean) in self.phone.evaluate('(await import("./text.js")).texts').items():
             self.assertEqual(english.count('%'), korean.count('%'), key)
 
@@ -529,7 +534,7 @@ class RecordingTest(PhoneTestCase):
             self.phone.tap('#cancel')
         self.phone.record('12,000', tracker='Cash')
         self.expect_synced(12_000)
-        self.phone.expect_headline('Cash', '12,000 ₩')
+        self.phone.expect_headline('Cash', '₩12,000')
 
     def test_work_for_one_tap_does_not_grow_with_history(self):
         self.add_trackers(Water='--template count')
