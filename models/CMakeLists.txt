@@ -41,7 +41,6 @@ add_library(daybook_tracker STATIC ${subject_sources}
   figures/summarytext.cpp figures/summarytext.h
   figures/targettext.cpp figures/targettext.h
   overview/cardfigures.cpp overview/cardfigures.h
-  overview/dailyvalues.cpp overview/dailyvalues.h
   overview/dueitems.cpp overview/dueitems.h
   overview/entrysource.h
   overview/readingscanner.cpp overview/readingscanner.h

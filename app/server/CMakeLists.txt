@@ -115,6 +115,7 @@ add_library(daybook_server_options STATIC
   phone/phoneview.cpp phone/phoneview.h
   phone/recententries.cpp phone/recententries.h
   phone/serverentries.cpp phone/serverentries.h
+  phone/storedmembers.cpp phone/storedmembers.h
   phone/threadlanguage.cpp phone/threadlanguage.h
   trackers/entrydraft.cpp trackers/entrydraft.h
   trackers/entryrequest.cpp trackers/entryrequest.h

@@ -49,6 +49,13 @@ EntryValues valuesIn(const Fields &fields, const QString &name)
     return values ? *values : EntryValues();
 }
 
+EntryTime timeIn(const Fields &fields)
+{
+    if (fields.contains(u"time"_s))
+        return fields.get<OffsetDateTime>(u"time"_s);
+    return QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
+}
+
 std::optional<Quantity> memberOf(const EntryValues &values, const QString &key)
 {
     const auto found = values.constFind(key);
@@ -78,8 +85,7 @@ Result<void> validateEntry(const Fields &fields)
     const auto isUpper = [](QChar character) { return character >= u'A' && character <= u'Z'; };
     if (!RecordId::fromString(tracker) || std::ranges::any_of(tracker, isUpper))
         return Error{ErrorKind::InvalidArgument, u"the tracker must be a UUID in lowercase"_s};
-    if (fields.contains(u"time"_s) &&
-        encodeDate(recordedAtIn(fields).date()) != fields.get<QString>(u"date"_s))
+    if (fields.contains(u"time"_s) && encodeDate(timeIn(fields).date()) != fields.get<QString>(u"date"_s))
         return Error{ErrorKind::InvalidTime, u"the time must be on the date of the entry"_s};
     TRY(decodeEntryValues(fields.get<JsonText>(u"replacedReadings"_s).json));
     TRY_ASSIGN(const EntryValues values, decodeEntryValues(fields.get<JsonText>(u"values"_s).json));
@@ -136,21 +142,13 @@ const Collection &entryCollection()
                    {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
         .indexes = {{sortKeyField}, {u"tracker"_s, sortKeyField}, {u"rule"_s}},
         .validate = validateEntry,
-        .derivedFields = {{sortKeyField, [](const Fields &fields) { return recordedAtIn(fields).sortKey(); }},
-                          {clockField,
-                           [](const Fields &fields) { return encodeClock(recordedAtIn(fields)); }}},
+        .derivedFields = {{sortKeyField, [](const Fields &fields) { return timeIn(fields).sortKey(); }},
+                          {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}},
         .aliasId = [](const Fields &fields) { return EntryFields::from(fields).importedRow; },
         // A character takes up to 6 bytes of JSON.
         .maximumBytes = 320 * 1024,
         .mergeCreations = mergeDueEntries};
     return collection;
-}
-
-EntryTime recordedAtIn(const Fields &fields)
-{
-    if (fields.contains(u"time"_s))
-        return fields.get<OffsetDateTime>(u"time"_s);
-    return QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
 }
 
 PaymentParts decodeParts(const FieldValue &stored)
@@ -190,7 +188,7 @@ EntryFields EntryFields::from(const Fields &fields)
     const Occurrence occurrence{idIn(fields, u"rule"_s), fields.get<QString>(u"period"_s)};
     const Fields row = membersOf(fields.value(u"importedRow"_s));
     return {.trackerId = idIn(fields, u"tracker"_s),
-            .recordedAt = recordedAtIn(fields),
+            .recordedAt = timeIn(fields),
             .values = valuesIn(fields, u"values"_s),
             .note = fields.get<QString>(u"note"_s),
             .label = fields.get<QString>(u"label"_s),

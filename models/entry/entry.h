@@ -21,8 +21,6 @@ constexpr int maximumPayeeCodePoints = 200;
 
 /// Returns the descriptor of the collection `entries`. See trackers.md.
 const Collection &entryCollection();
-/// Returns EntryFields::recordedAt of the \p fields of an entry, without converting the others.
-EntryTime recordedAtIn(const Fields &fields);
 
 /// The key in EntryFields::values of money that moves between the user's own accounts: positive if it is
 /// sent, and negative if it is received. No field has this key, so no figure counts it, also in Daybook 3.0.

@@ -7,12 +7,13 @@
 namespace daybook {
 
 Result<TrackerSummary> readSummary(const EntrySource &entries, const Tracker &tracker,
-                                   const Calendar &calendar, Instant now, const Progress &progress)
+                                   const Calendar &calendar, Instant now, const Progress &progress,
+                                   int dayCount)
 {
     const TrackerView view = viewOf(tracker, leadingKeyOf(tracker), calendar.dayAt(now));
     TRY_ASSIGN(const Repetitions repetitions, readRepetitions(entries, tracker, progress));
     ViewReadings readings(entries, view, progress, repetitions);
-    TRY_ASSIGN(TrackerSummary summary, computeSummary(readings.source(), view, calendar, now));
+    TRY_ASSIGN(TrackerSummary summary, computeSummary(readings.source(), view, calendar, now, dayCount));
     TRY(subjectOf(view).addSummary(summary, readings.source(), view,
                                    calendar.withMonthStart(view.monthStartDay)));
     TRY_ASSIGN(summary.dueTotal, readDueTotal(entries, tracker, view, summary.period));

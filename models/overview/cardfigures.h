@@ -8,9 +8,10 @@
 namespace daybook {
 
 /// Computes the figures for the card of \p tracker, including those of its subject. Fails with InvalidValue
-/// if a value is too large for its display unit.
+/// if a value is too large for its display unit. See computeSummary() for \p dayCount.
 Result<TrackerSummary> readSummary(const EntrySource &entries, const Tracker &tracker,
-                                   const Calendar &calendar, Instant now, const Progress &progress = {});
+                                   const Calendar &calendar, Instant now, const Progress &progress = {},
+                                   int dayCount = 0);
 
 /// Returns the entries of the due items of \p tracker in \p days. Omits an item that has a similar entry,
 /// because that entry is already in the totals.

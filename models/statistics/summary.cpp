@@ -21,9 +21,26 @@ Period summaryPeriodOf(const Tracker &tracker, const Calendar &calendar, QDate t
     return Period::lastDays(dayCount, today);
 }
 
+/// Returns TrackerSummary::dailyValues for the visible field \p index of \p tracker.
+QList<std::optional<Rational>> dailyValuesOf(const Series &series, const Tracker &tracker, qsizetype index,
+                                             const DateRange &days)
+{
+    QList<std::optional<Rational>> values;
+    for (QDate day = days.from; day <= days.to; day = day.addDays(1)) {
+        const Bucket bucket = series.bucket({day, day});
+        const FieldStatistics &field = bucket.fields.at(index);
+        // A partly covered day would look like a drop in consumption.
+        if (tracker.kind == TrackerKind::Meter && bucket.isPartial)
+            values.emplaceBack();
+        else
+            values += isAveraged(tracker.kind) ? field.mean : field.total;
+    }
+    return values;
+}
+
 /// Sets the members of \p summary that apply only to amounts and meters.
 Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const TrackerView &tracker,
-                             const Calendar &calendar)
+                             const Calendar &calendar, int dayCount)
 {
     const QDate today = summary.today;
     summary.period = summaryPeriodOf(tracker, calendar, today);
@@ -40,8 +57,11 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
         summary.omittedCount +=
             std::ranges::count(reading.inconvertible, field.key, &InconvertibleValue::fieldKey);
     };
-    TRY(series->read(source, enclosingDays(summary.period.range, sparklineDays), summary.period.range,
+    const DateRange chartDays = Period::lastDays(dayCount, today).range;
+    const DateRange needed = enclosingDays(summary.period.range, sparklineDays);
+    TRY(series->read(source, {std::min(needed.from, chartDays.from), needed.to}, summary.period.range,
                      countOmissions));
+    summary.dailyValues = dailyValuesOf(*series, tracker, index, chartDays);
 
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
         const Bucket bucket = series->bucket(lastPoint.shifted(offset).range);
@@ -96,7 +116,7 @@ Result<void> addRecentEntries(TrackerSummary &summary, ReadingSource &entries, c
 }
 
 Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView &tracker,
-                                      const Calendar &accountCalendar, Instant now)
+                                      const Calendar &accountCalendar, Instant now, int dayCount)
 {
     const Calendar calendar = accountCalendar.withMonthStart(tracker.monthStartDay);
     TRY_ASSIGN(const QDate today, findToday(entries, tracker, calendar, now));
@@ -138,8 +158,14 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
         summary.lastEntry = summary.latest->recordedAt;
     if (tracker.reminder)
         TRY(addRecentEntries(summary, entries, tracker));
-    if (!isAveraged(tracker.kind))
-        TRY(summarizeTotals(summary, source, tracker, calendar));
+    if (!isAveraged(tracker.kind)) {
+        TRY(summarizeTotals(summary, source, tracker, calendar, dayCount));
+    } else if (dayCount > 0) {
+        const DateRange days = Period::lastDays(dayCount, today).range;
+        const auto series = createSeries(tracker, calendar, days);
+        TRY(series->read(source, days));
+        summary.dailyValues = dailyValuesOf(*series, tracker, 0, days);
+    }
     TRY_ASSIGN(summary.goal, findGoalProgress(source, tracker, calendar, today));
     return summary;
 }

@@ -17,6 +17,9 @@ struct TrackerSummary
 
     /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
     QList<double> sparkline = {};
+    /// The mean of a measurement, or else the total, on each of the requested days up to `today`. An element
+    /// is empty if it is unknown.
+    QList<std::optional<Rational>> dailyValues = {};
     std::optional<GoalProgress> goal = {};
     /// The values that `total` leaves out because of their unit, or the impossible values after `latest`.
     qint64 omittedCount = 0;
@@ -42,9 +45,9 @@ struct TrackerSummary
 using TrackerSummaries = QHash<RecordId, TrackerSummary>;
 
 /// Computes the summary of the view \p tracker. Except for a meter, scans only recent readings and those of
-/// the current streak.
+/// the current streak. \p dayCount is the size of TrackerSummary::dailyValues.
 Result<TrackerSummary> computeSummary(ReadingSource &source, const TrackerView &tracker,
-                                      const Calendar &calendar, Instant now);
+                                      const Calendar &calendar, Instant now, int dayCount = 0);
 
 /// Returns the times of up to \p limit of the newest entries of \p dates that can settle a reminder, oldest
 /// first. These are the entries with a value, unless the tracker has none of its own.

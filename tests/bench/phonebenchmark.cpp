@@ -52,7 +52,7 @@ Result<QList<ReportRow>> measureScenario(const QDir &folder, const PhoneScenario
                 file, phoneCsv(size / scenario.templates.size(), name == u"electricity" || name == u"gas")))
             return Error{ErrorKind::Internal, u"cannot write %1"_s.arg(file)};
         TRY(cli(u"tracker add %1 --template %1"_s.arg(name)));
-        TRY(cli(u"import %1 --tracker %2 --accept"_s.arg(file, name)));
+        TRY(cli(u"import %1 --tracker %2 --accept --set allow=copies"_s.arg(file, name)));
     }
     TRY(cli(u"recurring add %1 900 --on 1"_s.arg(scenario.templates.first())));
     TRY(cli(u"sync --timeout 3600"_s));

@@ -30,6 +30,7 @@ AuthorityPage::AuthorityPage(QWidget *parent)
     row->addWidget(m_qrCode);
     auto *form = new QFormLayout;
     row->addLayout(form, 1);
+    form->setFormAlignment(Qt::AlignVCenter);
     form->addRow(createWrappingLabel(
         tr("First install this server’s certificate on the phone. It is valid only for this server, and for "
            "no other website. Skip this step if the phone already has it.")));

@@ -4,7 +4,6 @@
 #include "app/server/phone/serverentries.h"
 #include "models/figures/numbertext.h"
 #include "models/overview/cardfigures.h"
-#include "models/overview/dailyvalues.h"
 #include "models/overview/dueitems.h"
 #include "models/subjects/medication/medication.h"
 #include "models/subjects/subject.h"
@@ -25,24 +24,27 @@ std::optional<qint64> progressPercentage(const TrackerSummary &summary)
         [](double share) { return qRound64(100 * std::clamp(share, 0.0, 1.0)); });
 }
 
-QByteArray encodeChart(const DailyValues &daily, const QLocale &locale)
+QByteArray encodeChart(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale)
 {
+    const TrackerView view(tracker, leadingKeyOf(tracker));
+    const TrackerField field =
+        view.visibleFields().at(isAveraged(view.kind) ? 0 : targetFieldIndex(view).value_or(0));
     QList<QByteArray> points;
-    for (const std::optional<Rational> &value : daily.values) {
+    for (const std::optional<Rational> &value : summary.dailyValues) {
         if (!value) {
             points += "null";
             continue;
         }
-        const QString number = isAveraged(daily.kind) ? formatRounded(daily.field, *value, locale)
-                                                      : formatTotal(daily.kind, daily.field, *value, locale);
+        const QString number = isAveraged(view.kind) ? formatRounded(field, *value, locale)
+                                                     : formatTotal(view.kind, field, *value, locale);
         points += JsonWriter()
                       .rawJson("number", value->toString(3).toLatin1())
-                      .text("text", withUnit(number, daily.field.unit, locale))
+                      .text("text", withUnit(number, field.unit, locale))
                       .object();
     }
     return JsonWriter()
-        .text("name", daily.field.name)
-        .boolean("isMean", isAveraged(daily.kind))
+        .text("name", field.name)
+        .boolean("isMean", isAveraged(view.kind))
         .rawJson("days", jsonArray(points))
         .object();
 }
@@ -140,9 +142,10 @@ Result<QByteArray> encodePhoneCard(const DraftContext &context, const PhoneView 
 {
     const ServerEntries entries(context);
     const Calendar calendar(view.settings);
-    TRY_ASSIGN(const TrackerSummary summary, readSummary(entries, tracker, calendar, context.now));
+    TRY_ASSIGN(const TrackerSummary summary,
+               readSummary(entries, tracker, calendar, context.now, {}, cardDayCount));
     const DateRange days = Period::lastDays(cardDayCount, summary.today).range;
-    TRY_ASSIGN(const DailyValues daily, readDailyValues(entries, tracker, summary, calendar, days));
+
     TRY_ASSIGN(const QList<DueItem> items, dueItems(entries, tracker, calendar.dayAt(context.now)));
 
     const SummaryText text = summaryText(tracker, summary, locale);
@@ -154,7 +157,7 @@ Result<QByteArray> encodePhoneCard(const DraftContext &context, const PhoneView 
         .text("when", text.when)
         .text("target", text.target)
         .boolean("exceedsTarget", summary.targetComparison > 0)
-        .rawJson("chart", encodeChart(daily, locale));
+        .rawJson("chart", encodeChart(tracker, summary, locale));
     if (const auto percentage = progressPercentage(summary); percentage && entryStyleOf(tracker).hasTrend)
         writer.number("progress", *percentage);
     writeEntries(writer, context, view, tracker, days);

@@ -1,5 +1,7 @@
 #include "app/server/phone/serverentries.h"
 
+#include "app/server/phone/storedmembers.h"
+
 #include <DaybookSync/FieldsJson>
 
 namespace daybook::server {
@@ -41,9 +43,11 @@ public:
 
     PagedRows(PageReader nextPage, const QStringList &names)
         : m_nextPage(std::move(nextPage)),
-          m_names(names),
+
           m_values(size_t(names.size()))
     {
+        for (const QString &name : names)
+            m_names.push_back(name.toStdString());
     }
 
     Result<bool> next() override
@@ -54,10 +58,10 @@ public:
         }
         if (m_page.empty())
             return false;
-        TRY_ASSIGN(const Fields fields, decodeFields(entryCollection(), m_page[m_index].fields));
-        m_recordedAt = recordedAtIn(fields);
-        for (size_t i = 0; const QString &name : std::as_const(m_names))
-            m_values[i++] = name == u"note" ? FieldValue() : fields.value(name);
+        const StoredMembers members(m_page[m_index].fields);
+        TRY_ASSIGN(m_recordedAt, members.recordedAt());
+        for (size_t i = 0; const std::string &name : m_names)
+            m_values[i++] = name == "note" ? FieldValue() : members.value(name);
         return true;
     }
 
@@ -68,7 +72,7 @@ public:
 
 private:
     PageReader m_nextPage;
-    QStringList m_names;
+    std::vector<std::string> m_names;
     std::vector<SeriesRow> m_page;
     size_t m_index = 0;
     EntryTime m_recordedAt;

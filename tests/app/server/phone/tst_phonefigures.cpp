@@ -1,9 +1,12 @@
 #include "app/server/daybookendpoints.h"
+#include "app/server/phone/storedmembers.h"
 #include "models/calendar/accountsettings.h"
 #include "models/subjects/subject.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
+
+#include <DaybookSync/FieldsJson>
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -72,6 +75,25 @@ private Q_SLOTS:
         for (int i = 0; i < 70; ++i)
             store(QByteArray::number(i), payment(1, i < 40 ? 0 : -(i % 3)));
         QCOMPARE(card()[u"value"], u"€70.00"_s);
+    }
+
+    void readsStoredFieldsLikeGeneralDecoder()
+    {
+        for (const QString &text :
+             {u"plain"_s, u"a\\"_s, u"\",\"time\":\"x\",\"values\":{[:,"_s, u"}\n한"_s}) {
+            EntryFields entry = payment(5);
+            entry.note = entry.label = text;
+            entry.parts = {{text, Decimal::fromThousandths(1000).value()}, {u"time"_s, Decimal()}};
+            entry.isConfirmed = true;
+            if (text.size() > 4)
+                entry.recordedAt = OffsetDateTime{m_fixture->clock.now(), 90min};
+            const Fields fields = entry;
+            const QByteArray json = encodeFields(fields);
+            const StoredMembers members(json);
+            QCOMPARE(members.recordedAt().value(), entry.recordedAt);
+            for (const char *name : {"confirmed", "label", "note", "parts", "replacedReadings", "values"})
+                QVERIFY2(members.value(name) == fields.value(QString::fromLatin1(name)), name);
+        }
     }
 
     void translatesEachResponse()
