@@ -52,7 +52,8 @@ class FiguresTest(PhoneTestCase):
         def download(locale):
             return self.phone.evaluate(f'''{{
                 const session = await (await import("./store.js")).loadSession();
-                const {{json}} = await (await import("./api.js")).send(session, "GET", "figures?date={now().date()}&locale={locale}");
+                const {{send}} = await import("./api.js");
+                const {{json}} = await send(session, "GET", "figures?date={now().date()}&locale={locale}");
                 return json.trackers.map(({{id, value, when, target}}) =>
                     [session.trackers.find(tracker => tracker.id === id).name, value, when, target]);
             }}''')
@@ -98,6 +99,7 @@ class FiguresTest(PhoneTestCase):
         self.phone.set_clock(day_at(1, '20:01'))
         self.expect_doses('8:00 AM ✓ Taken · 8:00 AM', '8:00 PM Due, unless another device has recorded it')
         self.phone.set_clock(day_at(20, '19:00'))
+        self.expect_doses('8:00 AM Due, unless another device has recorded it', '8:00 PM')
         self.phone.tap_separately(f'{card("Pill")}//button[.="Add Dose"]')
         self.assertIn('would count for 8:00 PM', self.phone.answer(accept=True))
         self.expect_doses('8:00 AM Not recorded', '8:00 PM ✓ Taken · 7:00 PM')
@@ -105,6 +107,7 @@ class FiguresTest(PhoneTestCase):
     def take_yesterdays_dose_at(self, clock):
         self.go_offline()
         self.phone.set_clock(day_at(-1, clock))
+        wait_for(lambda: self.phone.shows('#wrong-clock'))  # The page then also shows the doses of that day.
         self.phone.tap('.take')
         self.phone.expect_badges('pending')
 
@@ -159,7 +162,8 @@ class FiguresTest(PhoneTestCase):
     def test_keeps_transfer_split_and_note_of_confirmed_payments(self):
         self.add_rent()
         self.computer('recurring', 'add', 'Cash', '100', '--on', str(now().day), '--as', 'transfer', '--note', 'Savings')
-        self.computer('recurring', 'add', 'Cash', '20', '--on', str(now().day), '--split', 'Food=5', '--split', 'Fun', '--note', 'Box')
+        self.computer('recurring', 'add', 'Cash', '20', '--on', str(now().day),
+                      '--split', 'Food=5', '--split', 'Fun', '--note', 'Box')
         self.sync_both()
         for count in [3, 2, 1]:
             wait_for(lambda: len(self.phone.texts('.due')), count)
@@ -167,7 +171,9 @@ class FiguresTest(PhoneTestCase):
         self.phone.expect_badges('synced ' * 3)
         self.assertEqual(self.phone.texts('#entries .edit'), ['Edit'])
         self.phone.tap('#entries .edit')
-        self.phone.press('880\t\tless heating')
+        self.phone.press('880')
+        self.phone.tap('#note')
+        self.phone.press('less heating')
         self.phone.save()
 
         def stored():

@@ -7,28 +7,33 @@ from phonetestcase import PhoneTestCase, day_at
 
 
 class InputTest(PhoneTestCase):
+    def set_clock(self, time):
+        self.phone.set_clock(time)
+        self.phone.expect_text('#date', f'{time:%B} {time.day}')
+        wait_for(lambda: self.phone.shows('#wrong-clock'))  # The warning moves the buttons.
+
     def times(self):
         return sorted(entry['time'][:16] for entry in self.computer.entries())
 
     def test_entry_has_time_of_saving(self):
         self.add_trackers(Pill='--template medication')
-        self.phone.set_clock(day_at(-4, '22:00'))
+        self.set_clock(day_at(-4, '22:00'))
         self.phone.type('Pill')
-        self.phone.set_clock(day_at(-3, '08:00'))
+        self.set_clock(day_at(-3, '08:00'))
         self.phone.save()
         self.phone.type('Weight', '71')
         wait_for(lambda: '"value":"71"' in self.phone.stored_text())
         self.phone.open()
-        self.phone.set_clock(day_at(-1, '09:00'))
+        self.set_clock(day_at(-1, '09:00'))
         self.phone.tap('.draft button')
         self.phone.save()
         wait_for(self.times, [f'{day_at(-3, "08:00"):%Y-%m-%dT%H:%M}', f'{day_at(-1, "09:00"):%Y-%m-%dT%H:%M}'])
 
     def test_asks_about_time_that_was_chosen_long_ago(self):
-        self.phone.set_clock(day_at(-4, '22:00'))
+        self.set_clock(day_at(-4, '22:00'))
         self.phone.type('Weight', '71')
         self.phone.type_time(f'{day_at(-4, "07:00"):%Y-%m-%dT%H:%M}')
-        self.phone.set_clock(day_at(-1, '09:00'))
+        self.set_clock(day_at(-1, '09:00'))
         self.phone.tap('#save')
         self.assertIn('3 days ago, 7:00 AM', self.phone.answer(accept=False))
         self.phone.save()
