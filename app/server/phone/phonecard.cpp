@@ -9,6 +9,8 @@
 #include "models/subjects/subject.h"
 #include "models/tracker/valuetext.h"
 
+#include <DaybookSync/FieldsJson>
+
 namespace daybook::server {
 
 namespace {
@@ -123,8 +125,10 @@ QByteArray encodeDueItem(const Tracker &tracker, const DueItem &item)
         values += encodePhoneValue({key, value, field ? scaleOf(*field) : 0});
     }
     const Occurrence occurrence = item.occurrence();
-    return JsonWriter()
-        .text("id", occurrence.entryId().toString())
+    JsonWriter writer;
+    if (!item.entry.parts.isEmpty())
+        writer.rawJson("parts", encodeFieldValue(Fields(item.entry).value(QStringLiteral("parts"))));
+    return writer.text("id", occurrence.entryId().toString())
         .text("rule", occurrence.ruleId.toString())
         .text("period", occurrence.period)
         .text("recordedAt", item.entry.recordedAt.toString())

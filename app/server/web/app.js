@@ -193,10 +193,10 @@ const actions = {
     // A late dose can be nearer to the next time.
     addByTap(tracker, {values: [value], recordedAt, dose: doseAt([dose], recordedAt) ? undefined : doseName(dose)});
   },
-  confirmDue(tracker, {id, hasSimilarEntry, isEditable: isPlain, ...members}) {
+  confirmDue(tracker, {id, hasSimilarEntry, isEditable: isPlain, parts, ...members}) {
     const isTyped = home?.summaries.get(tracker.id)?.figures?.added.some(({content}) =>
       !content.rule && content.values.some(({number}) => members.values.some(value => value.number === number)));
-    addByTap(tracker, members, hasSimilarEntry || isTyped ? tr('confirmSimilar') : undefined, {recordId: id, isReadOnly: !isPlain});
+    addByTap(tracker, members, hasSimilarEntry || isTyped ? tr('confirmSimilar') : undefined, {recordId: id, isReadOnly: !isPlain, parts});
   },
   keep: entry => attempt(() => editEntry(entry, entry.tracker, {...entry.content, confirmed: true})),
   toggleList({id}) {

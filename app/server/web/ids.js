@@ -44,12 +44,19 @@ function sha1(message) {
 }
 
 /**
+ * Returns the UUID of version 5 for `name` in the namespace `id`.
+ * @param {string} id
+ * @param {string} name
+ */
+export function derivedId(id, name) {
+  const namespace = (id.match(/[0-9a-f]{2}/gi) ?? []).map(digits => parseInt(digits, 16));
+  return toUuid(sha1([...namespace, ...new TextEncoder().encode(name)]), 5);
+}
+
+/**
  * Returns the id under which the server stores the phone's entry `id`. The page needs it before the first response,
  * which can be lost.
  * @param {string} accountId
  * @param {string} id
  */
-export function recordIdFor(accountId, id) {
-  const namespace = (accountId.match(/[0-9a-f]{2}/gi) ?? []).map(digits => parseInt(digits, 16));
-  return toUuid(sha1([...namespace, ...new TextEncoder().encode(`phone#${id}`)]), 5);
-}
+export const recordIdFor = (accountId, id) => derivedId(accountId, `phone#${id}`);

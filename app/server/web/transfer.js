@@ -1,5 +1,6 @@
 // Gets entries out of an account that the phone cannot reach: into the current account, or into a file.
 
+import {derivedId} from './ids.js';
 import {dateOf} from './values.js';
 
 /**
@@ -79,7 +80,7 @@ function exportedDefinition({id, name, color, kind, subject, fields}) {
  * @param {Entry} entry
  * @param {Tracker} tracker The exported definition.
  */
-function exportedEntry({recordId, content, editCount}, tracker) {
+function exportedEntry({recordId, content, parts, editCount}, tracker) {
   /** @param {Value[]} values */
   const exported = (values = []) => values.length === 0 ? undefined : Object.fromEntries(values.map(({field, number, unit, scale}) => {
     // Like the server, give a rating on a former scale that scale as its unit.
@@ -94,6 +95,7 @@ function exportedEntry({recordId, content, editCount}, tracker) {
     time: content.recordedAt.includes('T') ? content.recordedAt : undefined,
     values: exported(content.values),
     replacedReadings: exported(content.replacedReadings),
+    parts,
     rule: content.rule,
     period: content.period,
     label: content.label || undefined,
@@ -102,6 +104,19 @@ function exportedEntry({recordId, content, editCount}, tracker) {
     change: editCount > 0 ? 'changed' : undefined,
     skipIfDeleted: true,
   };
+}
+
+/**
+ * Returns the record that makes a late dose count for its confirmed time, like confirmedDoseSetting() on the server.
+ * @param {Entry} entry
+ */
+function exportedDoseSettings({tracker, content: {dose, recordedAt}}) {
+  if (!dose)
+    return [];
+  const [day, time] = dose.split(' ');
+  const [kind, field, from] = ['extra-dose', recordedAt.replace('.000', '').replace('+00:00', 'Z'), dateOf(recordedAt)];
+  const id = derivedId(tracker.id, `${kind} ${field} ${from} `);
+  return [{collection: 'tracker_settings', id, fields: {tracker: tracker.id, kind, field, from, value: {day, time}}}];
 }
 
 /**
@@ -119,5 +134,6 @@ export function toExportFile(entries) {
     trackers.set(tracker.id, tracker);
     return exportedEntry(entry, tracker);
   });
-  return JSON.stringify({entries: exported, definitions: [...trackers.values()].map(exportedDefinition)});
+  const definitions = [...[...trackers.values()].map(exportedDefinition), ...kept.flatMap(exportedDoseSettings)];
+  return JSON.stringify({entries: exported, definitions});
 }

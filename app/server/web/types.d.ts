@@ -81,6 +81,8 @@ interface Entry {
   content: Content;
   /** The form cannot show the entry, which is a transfer or a split payment. */
   isReadOnly?: boolean;
+  /** The amounts of a split payment by label. The server adds them, so only a saved file needs them. */
+  parts?: Record<string, number>;
   editCount: number;
   state: EntryState;
   /** The creation or update whose outcome is unknown. Each retry sends it unchanged. */
@@ -182,6 +184,7 @@ interface DueItem {
   values: Value[];
   hasSimilarEntry: boolean;
   isEditable: boolean;
+  parts?: Record<string, number>;
 }
 
 /** The card of Today that the server has computed. */

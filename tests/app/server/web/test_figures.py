@@ -182,6 +182,24 @@ class FiguresTest(PhoneTestCase):
         wait_for(stored, {'a secret; less heating': ({'amount': 880}, None), 'Savings': ({'transfer~own': 100}, None),
                           'Box': ({'amount': 20}, {'Food': 5, 'Fun': 15})})
 
+    def test_saved_file_keeps_late_dose_and_split_payment(self):
+        self.add_pill()
+        self.computer('tracker', 'add', 'Cash', '--template', 'money')
+        self.computer('recurring', 'add', 'Cash', '20', '--on', str(now().day), '--split', 'Food=5', '--split', 'Fun')
+        self.sync_both()
+        self.phone.expect_text('.due', 'Confirm')
+        self.take_yesterdays_dose_at('15:00')
+        self.phone.tap_separately('.confirm')
+        self.phone.expect_badges('pending pending')
+        self.computer('import', self.save_file('#save-file'))
+        self.assertEqual(self.computer('today')['due'], [])
+        self.computer('dose', 'take', 'Pill', 'yesterday 20:00', '--at', 'yesterday 20:10')  # Fails if that time is settled.
+        self.assertEqual([entry.get('parts') for entry in self.computer.entries()], [{'Food': 5, 'Fun': 15}, None, None])
+        self.go_online()
+        self.expect_doses('8:00 AM ✓ Taken · 3:00 PM', '8:00 PM ✓ Taken · 8:10 PM')
+        self.phone.expect_badges('synced synced')
+        self.assertEqual(self.computer.values(), [1, 1, 20])
+
     def test_undo_makes_payment_due_again(self):
         self.add_rent()
         self.phone.tap('.confirm')
