@@ -21,8 +21,8 @@ const Collection todos{.name = u"todos"_s,
                                   {.name = u"tags"_s, .type = Field::TextSet},
                                   {.name = u"extra"_s, .type = Field::Json}}};
 
-/// Returns true if \p item is the delegate of a removed row. The view hides it without changing its visibility,
-/// and deletes it later.
+/// Returns true if \p item is the delegate of a removed row. The view hides it without changing its
+/// visibility, and deletes it later.
 bool isRemovedRow(const QQuickItem *item)
 {
     const auto *model = item->property("model").value<QObject *>();
@@ -73,8 +73,8 @@ struct Device
         for (const auto titles = findItems(window->contentItem(), "objectName", u"title"_s);
              QQuickItem * title : titles) {
             const auto *model = title->parentItem()->parentItem()->property("model").value<QObject *>();
-            list += u"%1 (%2)"_s.arg(title->property("text").toString(),
-                                         model->property("syncState").toString());
+            list +=
+                u"%1 (%2)"_s.arg(title->property("text").toString(), model->property("syncState").toString());
         }
         list.sort();
         return list.join(u", ");
