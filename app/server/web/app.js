@@ -15,6 +15,7 @@ import {Problem, errorText, language, tr} from './text.js';
 import {currentTimestamp, dayMs, formatAge, formatDate, formatValues, instantOf} from './values.js';
 
 const doubleTapMs = 500;
+const maxPressMs = 1000;
 const undoMs = 10_000;
 const refreshMs = 20_000;
 /** Within this time, another rating corrects the previous one. */
@@ -354,10 +355,22 @@ function clearPage() {
     byId(id).replaceChildren();
 }
 
+let pressEnded = Promise.resolve();
+
+/** Postpones rendering during a tap, which would be lost if its button were replaced before the release. */
+function handlePress() {
+  pressEnded = new Promise(resolve => {
+    for (const type of ['click', 'pointercancel'])
+      addEventListener(type, () => setTimeout(resolve), {once: true, capture: true});
+    setTimeout(resolve, maxPressMs);
+  });
+}
+
 async function loadAndRender() {
   try {
     const loaded = await store.loadHome(listLimit);
     const session = loaded ? loaded.session : await store.loadSession();
+    await pressEnded;
     revokedSession = session?.state === 'revoked' ? session : undefined;
     const isOtherAccount = loaded?.session.accountId !== home?.session.accountId;
     home = loaded;
@@ -457,6 +470,7 @@ document.documentElement.lang = language;
 for (const node of document.querySelectorAll('[data-text]'))
   node.textContent = tr(/** @type {TextKey} */ (node.getAttribute('data-text')));
 store.onChange(reload);
+byId('home').addEventListener('pointerdown', handlePress);
 addEventListener('hashchange', readFragment);
 addEventListener('online', () => sync.syncNow());
 document.addEventListener('visibilitychange', () => {

@@ -82,6 +82,21 @@ class InputTest(PhoneTestCase):
         self.assertNotIn('Saved', self.phone.texts('#toast-text')[0])
         self.assertFalse(self.phone.shows('#undo'))
 
+    def test_keeps_button_until_tap_ends(self):
+        self.phone.expect_idle()
+        is_kept = self.phone.evaluate('''{
+            const button = document.querySelector(".open");
+            const store = await import("./store.js");
+            const session = await store.loadSession();
+            const pressed = performance.now();
+            button.dispatchEvent(new PointerEvent("pointerdown", {bubbles: true}));
+            await store.updateSession(session, {trackers: [{...session.trackers[0], name: "Mass"}]});
+            while (button.isConnected)
+                await new Promise(resolve => setTimeout(resolve, 10));
+            return performance.now() - pressed > 900;
+        }''')
+        self.assertTrue(is_kept)
+
     def test_records_replaced_meter(self):
         self.add_trackers(Power='--template electricity')
         self.phone.record(12320, tracker='Power')
